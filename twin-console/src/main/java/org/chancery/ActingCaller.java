@@ -10,7 +10,7 @@ import java.io.UncheckedIOException;
 import org.chancery.console.access.SignedIn;
 import org.chancery.engine.identity.Acting;
 
-/** Lets a request to Operaton's REST API act as whoever signed it in, around the engine's own filter. */
+/** Wraps the engine's REST filter, so that each request runs as its authenticated user. */
 record ActingCaller(Filter engines) implements Filter {
 
     @Override
@@ -35,7 +35,7 @@ record ActingCaller(Filter engines) implements Filter {
         }
     }
 
-    /** Carries a servlet's failure out of the act unchanged. */
+    /** Carries a checked servlet exception out of a lambda. */
     private static final class Failed extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final ServletException cause;

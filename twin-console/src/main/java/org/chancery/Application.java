@@ -14,7 +14,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Import;
 
-/** Starts one node and its console. The parts are put together here and in {@link NodeParts} and {@link ConsoleParts}. */
+/** Starts a node and its console. Components are wired here and in {@link NodeParts} and {@link ConsoleParts}. */
 @SpringBootApplication(scanBasePackages = "org.chancery.console")
 @ConfigurationPropertiesScan("org.chancery")
 @Import({
@@ -74,7 +74,10 @@ public class Application implements AppShellConfigurator {
         settings.addFavIcon("icon", "console/mark.svg", "any");
     }
 
-    /** The node that its data folder asks for: with engine and console, or {@linkplain LogOnlyParts without}. */
+    /**
+     * Creates the node type that the data directory specifies: with engine and console, or
+     * {@linkplain LogOnlyParts log-only}.
+     */
     static SpringApplication node() {
         SpringApplication application = new SpringApplication();
         application.addListeners(
@@ -82,7 +85,7 @@ public class Application implements AppShellConfigurator {
         return application;
     }
 
-    /** Which folder it is, only the settings say. */
+    /** A listener, because the data directory is known only once the settings are loaded. */
     private static final class ByRole implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
         @Override
         public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {

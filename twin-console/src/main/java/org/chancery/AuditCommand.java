@@ -27,19 +27,19 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * {@code ./chancery audit}: rebuilds the state from the ledger and compares it with the database of a node that does
- * not run, as it lies. The voters are started, since only they can say together what is committed; no engine is: no
- * entry is added, and the database is only read. On a running node the audit screen does the same.
+ * {@code ./chancery audit}: rebuilds the state from the ledger and compares it with a stopped node's database. The
+ * voters are started, because only a quorum knows what is committed. No engine is started, so no entry is added and the
+ * database is only read. For a running node, use the audit screen.
  *
- * <p>With {@code --conformance} it judges every case of the ledger a second time instead, on its model and from public
- * records alone, and looks at no database: 0 if all is lawful, 1 if there are deviations or omissions, 5 if there are
- * none, but not all could be judged.
+ * <p>Exit codes: 0 if they match, 1 if they differ or a voter's store is damaged, 2 if the audit could not run, 3 if
+ * the database is missing or unreadable, 4 if it matches but lags behind the ledger. With several shards, the most
+ * severe code wins; a shard without a quorum is skipped.
  *
- * <p>Either way it reads every byte of every voter's store, where rot may lie for years.
+ * <p>With {@code --conformance}, it instead checks every case against its model, using only public records and no live
+ * database. Exit codes: 0 if all conform, 1 for deviations or omissions, 5 if there are none but some cases could not
+ * be checked.
  *
- * <p>Ends with 0 if they agree, 1 if they differ or a voter's store is damaged, 2 if the audit could not be made, 3 if
- * there is no database or it cannot be read, 4 if it agrees as far as it goes, but has entries of the ledger yet to
- * replay. Of several shards the gravest end counts; one without a quorum is not audited, the others are.
+ * <p>Both modes read every voter's store in full, to detect silent corruption.
  */
 public final class AuditCommand {
 
@@ -64,7 +64,7 @@ public final class AuditCommand {
         this(locale, out, err, shard -> CertainLedger.PATIENCE);
     }
 
-    /** @param patience how long the quorum of a shard is waited for, by its name */
+    /** @param patience the maximum wait for a quorum, by shard name */
     AuditCommand(Locale locale, PrintStream out, PrintStream err, Function<String, Duration> patience) {
         this.patience = patience;
         this.locale = locale;
@@ -72,7 +72,7 @@ public final class AuditCommand {
         this.err = err;
     }
 
-    /** @param arguments the data folder, then {@code --conformance} or not, and settings as {@code --chancery.…=…} */
+    /** @param arguments the data directory, optionally {@code --conformance}, and settings as {@code --chancery.…=…} */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -93,7 +93,7 @@ public final class AuditCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return notMade(e.toString());
-        } catch (IOException | RuntimeException | Error failure) { // uncaught, it would end with 1: they differ
+        } catch (IOException | RuntimeException | Error failure) { // if uncaught, the exit code would be 1, which means "differs"
             return notMade(StartFailure.line(failure).orElseGet(failure::toString));
         }
     }
@@ -109,7 +109,7 @@ public final class AuditCommand {
                 .run(settings);
     }
 
-    /** Only the typed settings of the application, none of its screens. */
+    /** Loads only the application's typed settings, without views. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 
@@ -140,12 +140,12 @@ public final class AuditCommand {
                             EngineNode.auditStopped(shard.config().database(), shard.ledger(), shard.keys()),
                             properties,
                             shard);
-        } catch (RuntimeException failure) { // the other shards are audited all the same
+        } catch (RuntimeException failure) { // continue with the other shards
             return notMade(StartFailure.line(failure).orElseGet(failure::toString));
         }
     }
 
-    /** A damaged store turns a good end into a bad one; what was found before weighs more. */
+    /** A damaged store turns a successful exit code into a failure. An earlier failure takes precedence. */
     private int withStores(Quorum quorum, int found) {
         SortedMap<String, LedgerException> damaged = quorum.verifyStores();
         if (damaged.isEmpty()) {

@@ -10,13 +10,13 @@ import java.util.function.ToIntFunction;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.ConformanceReport;
 
-/** What the audit command says, in the reader's language: Chinese, or else English. */
+/** Prints the output of the audit command in Chinese or, for any other locale, in English. */
 final class AuditPrint {
 
-    /** Characters of a long value that are shown: a model has tens of thousands. */
+    /** Maximum number of characters printed per value; a model can have tens of thousands. */
     private static final int SHOWN = 160;
 
-    /** How many of them stand before the first character in which two values differ. */
+    /** Number of characters printed before the first difference between two values. */
     private static final int BEFORE = 40;
 
     private final ResourceBundle texts;
@@ -30,7 +30,7 @@ final class AuditPrint {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
-    /** A sentence with its values; numbers are written plainly. */
+    /** Formats a message. Numbers are not localised. */
     String say(String key, Object... values) {
         Object[] plain = new Object[values.length];
         for (int i = 0; i < values.length; i++) {
@@ -43,7 +43,7 @@ final class AuditPrint {
         out.println(say(key, values));
     }
 
-    /** Does something with each shard, under its name if there are several, and returns how each ended. */
+    /** Runs the action on each shard and returns the exit codes. Prints shard names if there are several. */
     List<Integer> each(List<StoppedShard> shards, ToIntFunction<StoppedShard> work) {
         List<Integer> ends = new ArrayList<>();
         for (StoppedShard shard : shards) {
@@ -107,7 +107,7 @@ final class AuditPrint {
                 value.length());
     }
 
-    /** Without characters that would move a terminal's cursor or turn the direction of writing: a row may hold them. */
+    /** Escapes control and formatting characters, which could move the cursor or change the text direction. */
     private static String harmless(String text) {
         StringBuilder shown = new StringBuilder();
         text.codePoints().forEach(c -> {

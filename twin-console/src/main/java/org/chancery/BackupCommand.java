@@ -23,9 +23,9 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * {@code ./chancery backup} copies a node, which may run, into a folder that each backup adds to; {@code ./chancery
- * restore} makes a node of it again, in a new data folder, and says what it lacks. Ends with 0 if it was done, 1 if nothing
- * was changed.
+ * Backs up and restores a node. {@code ./chancery backup} incrementally copies a running or stopped node to a
+ * directory; {@code ./chancery restore} recreates it in a new data directory and reports what is missing. Exits with 0
+ * on success, or 1 if nothing was changed.
  */
 public final class BackupCommand {
 
@@ -48,9 +48,9 @@ public final class BackupCommand {
     }
 
     /**
-     * @param arguments {@code backup} or {@code restore}, the folder of the backup, the data folder, the file of the keys
-     *     of persons or an empty text; to restore also a file with a newer checkpoint or an empty text, and {@code alone}
-     *     or an empty text
+     * @param arguments {@code backup} or {@code restore}, the backup directory, the data directory and the subject key
+     *     file (may be empty); for a restore, also a file with a newer checkpoint (may be empty) and either
+     *     {@code alone} or an empty string
      */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -85,11 +85,11 @@ public final class BackupCommand {
         return Optional.of(argument).filter(text -> !text.isEmpty()).map(Path::of);
     }
 
-    /** Only the typed settings of the application, none of its screens. */
+    /** Loads only the configuration properties, without the UI. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 
-    /** Only a running voter can say what it has; those of a node that stands are started meanwhile. */
+    /** A backup needs running voters, so the voters of a stopped node are started temporarily. */
     private Backup.Made make(Path backup, ChanceryProperties properties, Optional<Path> personKeys) throws IOException {
         QuorumConfig config = NodeParts.quorumConfig(properties.data(), properties);
         if (!Files.isDirectory(properties.data()) || !Quorum.hasBegun(config)) {
@@ -103,7 +103,7 @@ public final class BackupCommand {
         }
     }
 
-    /** Without secrets: files that hold them are named by their paths. */
+    /** Returns the environment settings without secrets. Secret files appear only as paths. */
     private String settings() {
         return environment.entrySet().stream()
                 .filter(entry ->

@@ -8,18 +8,18 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How devices reach the twin, under {@code chancery.city.broker.*}. Always over TLS.
+ * MQTT broker settings, under {@code chancery.city.broker.*}. Devices always connect over TLS.
  *
- * @param external whether the broker is another program; default false
- * @param host where the twin's own listens, or the other one is; default loopback
- * @param port default: a free one for the twin's own, 8883 of another
- * @param certificate in PEM: the chain that the twin's own shows, or what another's is trusted by; default: one that it
- *     makes itself, or what Java trusts
- * @param key of the twin's own certificate, PKCS#8 in PEM
- * @param user as whom the twin logs in at another's; default {@code chancery}
+ * @param external whether to use an external broker; default false
+ * @param host the embedded broker's bind address, or the external broker's host; default loopback
+ * @param port default: a free port for the embedded broker, 8883 for an external one
+ * @param certificate PEM file with the embedded broker's chain (default: generated), or with the certificates trusted
+ *     for an external broker (default: Java's trust store)
+ * @param key the embedded broker's private key, PKCS#8 in PEM
+ * @param user the twin's user name at an external broker; default {@code chancery}
  * @param passwordFile file whose first line is that user's password
- * @param skew how far a message's time may be from that of its arrival; default two minutes
- * @param room how many messages may wait before devices are held back; default 20,000
+ * @param skew maximum difference between a message's timestamp and its arrival; default two minutes
+ * @param room maximum number of queued messages before backpressure applies; default 20,000
  */
 @ConfigurationProperties("chancery.city.broker")
 public record BrokerProperties(

@@ -4,7 +4,10 @@ import java.time.Duration;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
 
-/** For commands that start the voters alone: before a quorum answers, what a voter holds may be less than was committed. */
+/**
+ * Waits for the local ledger to catch up, for commands that start only the voters. Until a quorum responds, a voter may
+ * lack committed entries.
+ */
 final class CertainLedger {
 
     static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -12,7 +15,7 @@ final class CertainLedger {
 
     private CertainLedger() {}
 
-    /** @return whether the ledger was found to hold all that was committed before */
+    /** @return whether the ledger is known to hold all previously committed entries */
     static boolean await(Ledger ledger, Duration patience) throws InterruptedException {
         long end = System.nanoTime() + patience.toNanos();
         while (!ledger.status().personKeys()
@@ -25,7 +28,7 @@ final class CertainLedger {
         return true;
     }
 
-    /** A cluster's node that is looked at beside the others never leads: its engine stands. */
+    /** A node inspected while the rest of its cluster runs never becomes leader, as its engine is stopped. */
     private static boolean hasWhatTheLeaderHas(LedgerStatus now) {
         return now.quorum()
                 && now.peers().stream()

@@ -10,28 +10,27 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * What an operator may set, all under {@code chancery.*}.
+ * Node settings, under {@code chancery.*}.
  *
- * @param data folder of everything this node keeps: the voters' logs, the engine's database, accounts; default
- *     {@code data} in the working folder
- * @param origin name of the log, first line of every checkpoint; must never change once the log has an entry; default
+ * @param data directory for the voters' logs, the engine database and accounts; default {@code data} in the working
+ *     directory
+ * @param origin name of the log and first line of every checkpoint; must not change once the log has an entry; default
  *     {@code chancery.local/main}
- * @param zone the office's time zone, in which screens show times and legal days are counted; default
- *     {@code Asia/Shanghai}
- * @param calendars folder of the office's own holiday calendars, one file per year, which take the place of the shipped
- *     ones; default {@code calendars} in the data folder, if there is one
- * @param voters the voters of this process
- * @param database where the engine keeps its rows
- * @param strangers how fast one address may ask for receipts without signing in
- * @param signatures with what the log signs besides Ed25519
- * @param diskFloor space on the fullest disk of the data folder below which nothing new is recorded; 0 for none; default
- *     512 MB
- * @param operatorToken file whose first line an operator's programs show in order to read {@code /actuator/prometheus};
- *     default {@code node.token} in the data folder, which is made at the first start
- * @param withDatabase whether a log-only node starts as a standby all the same, so that an order can be given at it when
- *     too few other consoles are left; default false
- * @param directDeployment whether one analyst may deploy over REST without a second person; for development and test
- *     pipelines, alike on all nodes; default false
+ * @param zone the office's time zone, used to display times and count legal days; default {@code Asia/Shanghai}
+ * @param calendars directory of custom holiday calendars, one file per year, which override the bundled ones; default
+ *     {@code calendars} in the data directory, if it exists
+ * @param voters the voters in this process
+ * @param database the engine database
+ * @param strangers per-address rate limit for anonymous receipt requests
+ * @param signatures signature algorithms in addition to Ed25519
+ * @param diskFloor free space on the data directory's fullest disk below which writes stop; 0 disables the check;
+ *     default 512 MB
+ * @param operatorToken file whose first line is the token required to read {@code /actuator/prometheus}; default
+ *     {@code node.token} in the data directory, created on first start
+ * @param withDatabase whether to start a log-only node as a standby, so that its console can be used for a membership
+ *     change when too few others are left; default false
+ * @param directDeployment whether an analyst may deploy over REST without a second approver; for development and test
+ *     pipelines; must be the same on all nodes; default false
  */
 @ConfigurationProperties("chancery")
 public record ChanceryProperties(
@@ -50,23 +49,23 @@ public record ChanceryProperties(
 
     public ChanceryProperties {
         data = data.toAbsolutePath().normalize();
-        calendars = calendars == null ? Path.of("") : calendars; // an empty text binds to nothing
+        calendars = calendars == null ? Path.of("") : calendars; // an empty string binds to null
         operatorToken = operatorToken == null ? Path.of("") : operatorToken;
     }
 
     /**
-     * The voters of this process.
+     * The voters in this process.
      *
-     * @param ports one loopback port per voter; 0 lets the system choose a free one, which is then kept; default three
-     *     free ports
+     * @param ports one loopback port per voter; 0 selects a free port, which is then persisted; default three free
+     *     ports
      */
     public record Voters(@DefaultValue({"0", "0", "0"}) List<Integer> ports) {}
 
     /**
-     * How fast one client address may ask for receipts without signing in.
+     * Rate limit for anonymous receipt requests, per client address.
      *
-     * @param burst requests at once; default 120
-     * @param perMinute requests that come back in a minute; default 120
+     * @param burst maximum burst size; default 120
+     * @param perMinute refill rate in requests per minute; default 120
      */
     public record Strangers(
             @DefaultValue("120") int burst,
@@ -81,20 +80,21 @@ public record ChanceryProperties(
     }
 
     /**
-     * With what the log signs its checkpoints, and so all receipts, besides Ed25519, which it always does; and whether
-     * this node signs its records too.
+     * Signature settings for records and checkpoints. Checkpoints, and therefore receipts, are always signed with
+     * Ed25519.
      *
-     * @param records {@code none}, {@code ed25519}, {@code p256} or {@code sm2}: with what this node signs each record
-     *     that it makes, under a key of its own; default {@code none}
-     * @param further {@code p-256}, {@code sm2} or both; each has a key of its own and adds a line; default none
-     * @param token where a P-256 key lies that never leaves its token (PKCS#11); default none
+     * @param records algorithm with which this node signs its records, using its own key: {@code none},
+     *     {@code ed25519}, {@code p256} or {@code sm2}; default {@code none}
+     * @param further additional checkpoint algorithms: {@code p-256}, {@code sm2} or both; each has its own key and
+     *     adds a signature line; default none
+     * @param token the PKCS#11 token that holds a non-exportable P-256 key; default none
      */
     public record Signatures(
             @DefaultValue("none") RecordSignatures records,
             @DefaultValue Set<Signing.Algorithm> further,
             @DefaultValue Token token) {}
 
-    /** With what a node signs its records. */
+    /** The algorithm with which a node signs its records. */
     public enum RecordSignatures {
         NONE,
         ED25519,
@@ -103,14 +103,14 @@ public record ChanceryProperties(
     }
 
     /**
-     * A token, such as an HSM.
+     * A PKCS#11 token, such as an HSM.
      *
-     * @param library its maker's PKCS#11 library; there is no token if it is empty, which is the default
-     * @param slot number of its slot; default 0
+     * @param library the vendor's PKCS#11 library; if empty (the default), no token is used
+     * @param slot the slot number; default 0
      * @param key label of the key and its certificate; default {@code log}
-     * @param recordsKey label of this node's own key, with which it signs records if these are signed with P-256;
-     *     empty, which is the default: that key lies in a file
-     * @param pinFile file whose first line is the user PIN, readable by its owner alone
+     * @param recordsKey label of this node's P-256 record signing key; if empty (the default), that key is stored in a
+     *     file
+     * @param pinFile owner-only file whose first line is the user PIN
      */
     public record Token(
             @DefaultValue("") Path library,
@@ -120,21 +120,21 @@ public record ChanceryProperties(
             @DefaultValue("") Path pinFile) {
 
         public Token {
-            library = library == null ? Path.of("") : library; // an empty text binds to nothing
+            library = library == null ? Path.of("") : library; // an empty string binds to null
             pinFile = pinFile == null ? Path.of("") : pinFile;
         }
     }
 
     /**
-     * The engine's database. It can be lost: the ledger rebuilds it.
+     * The engine database. If lost, it is rebuilt from the ledger.
      *
-     * @param kind {@code h2} (in the data folder, needs no server) or {@code postgres}; default {@code h2}
-     * @param url JDBC address of a PostgreSQL database, 15 or newer, that no other node uses, without a password; only
-     *     for {@code postgres}
-     * @param user its user, who owns the database or may create tables in it; only for {@code postgres}
+     * @param kind {@code h2} (embedded, in the data directory) or {@code postgres}; default {@code h2}
+     * @param url JDBC URL, without a password, of a PostgreSQL database (15 or newer) that no other node uses; only for
+     *     {@code postgres}
+     * @param user a user who owns the database or may create tables in it; only for {@code postgres}
      * @param passwordFile file whose first line is the password; only for {@code postgres}
-     * @param password the password itself, for environments that hand secrets over as variables; only for {@code
-     *     postgres}, and only if no file is named
+     * @param password the password, for environments that pass secrets as variables; only for {@code postgres}, and
+     *     only if no file is set
      */
     public record Database(
             @DefaultValue("h2") Kind kind,
@@ -144,16 +144,16 @@ public record ChanceryProperties(
             @DefaultValue("") String password) {
 
         public Database {
-            passwordFile = passwordFile == null ? Path.of("") : passwordFile; // an empty text binds to nothing
+            passwordFile = passwordFile == null ? Path.of("") : passwordFile; // an empty string binds to null
         }
 
-        /** Without the password: settings may be logged. */
+        /** Omits the password, because settings may be logged. */
         @Override
         public String toString() {
             return "Database[" + kind + " " + url + ", user " + user + "]";
         }
 
-        /** Which database product. */
+        /** The database product. */
         public enum Kind {
             H2,
             POSTGRES

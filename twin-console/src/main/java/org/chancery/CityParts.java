@@ -12,7 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The twin, in an office that has one. Screens and addresses of the city say so where there is none. */
+/** Configures the city twin if it is enabled. Otherwise the city views and endpoints report its absence. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty("chancery.city.enabled")
 class CityParts {

@@ -5,13 +5,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The twin of the city, under {@code chancery.city.*}; alike on all nodes.
+ * City twin settings, under {@code chancery.city.*}. They must be the same on all nodes.
  *
- * @param enabled whether this office has one; default false
- * @param simulated whether a town that does not exist reports to it; default false, and for demonstrations only
- * @param seed of that town; default 1
- * @param sensors how many devices it has, up to 100,000; default 2,000
- * @param notifyHosts where subscribers of NGSI-LD may be called, each {@code host} or {@code host:port}; default none
+ * @param enabled whether the twin runs; default false
+ * @param simulated whether a simulated town sends readings; for demos only; default false
+ * @param seed random seed of the simulation; default 1
+ * @param sensors number of simulated devices, up to 100,000; default 2,000
+ * @param notifyHosts allowed hosts for NGSI-LD subscription callbacks, each {@code host} or {@code host:port}; default
+ *     none
  */
 @ConfigurationProperties("chancery.city")
 public record CityProperties(

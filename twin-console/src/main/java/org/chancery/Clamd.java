@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
 import org.chancery.engine.VirusScanner;
 
 /**
- * ClamAV's daemon over TCP, by its command {@code INSTREAM} (clamd(8)): chunks, each behind its length as four bytes in
- * network order, then a length of zero. Every answer but 'OK' and 'FOUND' is a failure.
+ * Scans content with the ClamAV daemon over TCP, using {@code INSTREAM} (clamd(8)). Each chunk is prefixed with its
+ * length (four bytes, network order), and a zero length ends the stream. Any response other than 'OK' or 'FOUND' is a
+ * failure.
  *
- * @param patience for the whole of one scan
+ * @param patience timeout for a whole scan
  */
 record Clamd(String host, int port, Duration patience) implements VirusScanner {
 
@@ -25,7 +26,7 @@ record Clamd(String host, int port, Duration patience) implements VirusScanner {
     private static final Pattern ADDRESS = Pattern.compile("(.+):(\\d{1,5})");
     private static final Pattern FOUND = Pattern.compile("stream: (\\p{Print}+) FOUND");
 
-    /** @throws IllegalArgumentException unless it is {@code host:port} */
+    /** @throws IllegalArgumentException if the address is not {@code host:port} */
     static Clamd at(String address, Duration patience) {
         Matcher parts = ADDRESS.matcher(address.strip());
         if (!parts.matches()) {
@@ -49,7 +50,7 @@ record Clamd(String host, int port, Duration patience) implements VirusScanner {
 
     private String ask(byte[] content) throws IOException {
         Socket socket = new Socket();
-        // A socket's own time limit does not end a write to somebody who reads nothing.
+        // A socket timeout does not interrupt a write to a peer that is not reading.
         Thread watch = Thread.startVirtualThread(() -> closeInTime(socket));
         try (socket) {
             socket.connect(new InetSocketAddress(host, port));
@@ -83,7 +84,7 @@ record Clamd(String host, int port, Duration patience) implements VirusScanner {
         try (socket) {
             Thread.sleep(patience);
         } catch (InterruptedException | IOException over) {
-            return; // the scan has ended, and says itself how
+            return; // the scan has finished and reports its own result
         }
     }
 }

@@ -11,7 +11,7 @@ import org.chancery.engine.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What screens need to show the legal clock. */
+/** Beans for displaying the legal clock. */
 @Configuration(proxyBeanMethods = false)
 class ClockParts {
 

@@ -24,9 +24,9 @@ import org.chancery.ledger.Signing;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 
 /**
- * {@code ./chancery cluster N}: N nodes on this machine, each a process with a folder, a voter and an engine of its own,
- * and one address that leads to a node that lives. A node that ends is started again. On machines of their own, the same
- * folders are started with {@code ./chancery run}.
+ * {@code ./chancery cluster N}: runs N nodes on this machine behind one load balancer. Each node is a process with its
+ * own directory, voter and engine, and is restarted if it exits. On separate machines, start the same directories with
+ * {@code ./chancery run}.
  */
 public final class ClusterCommand {
 
@@ -48,7 +48,7 @@ public final class ClusterCommand {
         this.profile = profile;
     }
 
-    /** @param arguments folder, number of nodes, port of the common address, profile */
+    /** @param arguments directory, number of nodes, load balancer port, profile */
     public static void main(String[] arguments) {
         try {
             new ClusterCommand(
@@ -64,7 +64,7 @@ public final class ClusterCommand {
         }
     }
 
-    /** All nodes get this command's settings, and two must not have one database. */
+    /** All nodes inherit this command's settings, but they must not share a database. */
     static void requireOwnDatabases(Map<String, String> environment) {
         String kind = environment.getOrDefault("CHANCERY_DATABASE_KIND", "h2");
         if (!kind.equalsIgnoreCase("h2")) {
@@ -75,7 +75,7 @@ public final class ClusterCommand {
         }
     }
 
-    /** Nor can two listen for devices on one port: all but the first would end, and be started again for ever. */
+    /** Nodes cannot share a broker port: all but the first would exit and restart endlessly. */
     static void requireOwnBrokers(Map<String, String> environment) {
         String port = environment.getOrDefault("CHANCERY_CITY_BROKER_PORT", "0");
         if (!port.equals("0") && !Boolean.parseBoolean(environment.get("CHANCERY_CITY_BROKER_EXTERNAL"))) {
@@ -133,19 +133,19 @@ public final class ClusterCommand {
         Set<Integer> ports = freePorts();
         for (int raft : ports) {
             Path node = node(seats.size() + 1);
-            DataFolder.take(node).close(); // made for its owner alone
+            DataFolder.take(node).close(); // creates it with owner-only permissions
             seats.add(new Cluster.Seat(node, "127.0.0.1", raft));
         }
         if (profile.equals("demo")) {
             DemoAccounts.ensure(new Accounts(node(1)), Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8());
             for (int i = 2; i <= nodes; i++) {
-                Files.copy(node(1).resolve(ACCOUNTS), node(i).resolve(ACCOUNTS)); // with its rights
+                Files.copy(node(1).resolve(ACCOUNTS), node(i).resolve(ACCOUNTS)); // preserves permissions
             }
         }
         Cluster.found(System.getenv().getOrDefault("CHANCERY_ORIGIN", ORIGIN), seats, signing());
     }
 
-    /** The nodes are started with the environment of this command, so their settings are read there. */
+    /** Reads the signing settings from this command's environment, which the nodes inherit. */
     private static Signing signing() {
         String further = System.getenv().getOrDefault("CHANCERY_SIGNATURES_FURTHER", "");
         Set<Signing.Algorithm> lines = Stream.of(further.split("[, ]+"))
@@ -156,11 +156,11 @@ public final class ClusterCommand {
         return new Signing(lines, Optional.empty());
     }
 
-    /** They are kept for ever, so they lie below those that systems hand out to whoever connects somewhere. */
+    /** Picks ports below the ephemeral range, because they are assigned permanently. */
     private Set<Integer> freePorts() {
         return ThreadLocalRandom.current()
                 .ints(LOWEST_PORT, HIGHEST_PORT)
-                .filter(drawn -> drawn < port || drawn > port + nodes) // the consoles' are free only for now
+                .filter(drawn -> drawn < port || drawn > port + nodes) // reserved for the consoles
                 .filter(ClusterCommand::isFree)
                 .distinct()
                 .limit(nodes)

@@ -37,7 +37,7 @@ import org.springframework.core.env.Profiles;
 import org.springframework.security.authentication.AuthenticationManager;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** What the screens share. */
+/** Beans shared by the console views. */
 @Configuration(proxyBeanMethods = false)
 class ConsoleParts {
 

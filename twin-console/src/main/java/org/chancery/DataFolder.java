@@ -15,7 +15,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** The folder of everything a node keeps, held by one process at a time. */
+/** A node's data directory, locked by one process at a time. */
 public final class DataFolder implements AutoCloseable {
 
     private final Path path;
@@ -26,7 +26,7 @@ public final class DataFolder implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Another process holds the folder. */
+    /** Thrown if another process holds the lock. */
     public static final class InUse extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -37,7 +37,7 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** The folder cannot be made or written, or is open to other people. */
+    /** Thrown if the directory cannot be created or written, or is accessible to other users. */
     public static final class Unusable extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -52,11 +52,11 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Creates the folder if there is none, readable by its owner only, and takes its lock. The rights of a folder that
-     * is there are the operator's: they are looked at, not changed.
+     * Locks the directory, first creating it with owner-only permissions if it is missing. The permissions of an
+     * existing directory are checked but never changed.
      *
-     * @throws InUse if another process holds it
-     * @throws Unusable if it cannot be created or written, or people besides its owner and group may enter it
+     * @throws InUse if another process holds the lock
+     * @throws Unusable if it cannot be created or written, or is accessible to users outside its owner and group
      */
     public static DataFolder take(Path path) {
         try {
@@ -86,7 +86,7 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** The keys of persons pass through files in it that are guarded by the folder's own rights. */
+    /** Subject keys pass through files that are protected only by the directory's permissions. */
     private static void refuseIfOpen(Path path) throws IOException {
         if (!isPosix(path)) {
             return;
@@ -121,7 +121,7 @@ public final class DataFolder implements AutoCloseable {
         };
     }
 
-    /** The lock lives as long as its channel. */
+    /** The lock is held until the channel is closed. */
     private static boolean isLocked(FileChannel channel) throws IOException {
         try {
             FileLock lock = channel.tryLock();

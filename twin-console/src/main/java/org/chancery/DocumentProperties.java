@@ -12,15 +12,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Which documents a node takes in, under {@code chancery.documents.*}; alike on all nodes of a cluster.
+ * Upload settings, under {@code chancery.documents.*}. They must be the same on all nodes.
  *
- * @param largest of one document; 5 MB at most
- * @param perCase how many the applicant, and each organisation, may ever add to one case
- * @param perApplicant how much an applicant may hand in within a year
- * @param draftsPerHour of one person, see {@link Allowance}
- * @param commentsPerHour of one person
- * @param clamd {@code host:port} of ClamAV's daemon; if empty, and there is no other scanner, nothing is scanned
- * @param scanPatience how long the daemon may take for one document
+ * @param largest maximum size of a document; at most 5 MB
+ * @param perCase total number of documents that the applicant, and each organisation, may add to a case
+ * @param perApplicant maximum upload volume per applicant and year
+ * @param draftsPerHour limit per user, see {@link Allowance}
+ * @param commentsPerHour limit per user
+ * @param clamd {@code host:port} of the ClamAV daemon; if empty and no other scanner exists, uploads are not scanned
+ * @param scanPatience timeout for scanning one document
  */
 @ConfigurationProperties("chancery.documents")
 record DocumentProperties(
@@ -36,7 +36,7 @@ record DocumentProperties(
         @DefaultValue("") String clamd,
         @DefaultValue("20s") Duration scanPatience) {
 
-    /** @param own a scanner that the installation brings as a bean; it stands in for the daemon */
+    /** @param own a custom scanner bean, which replaces the daemon */
     DocumentRules rules(Optional<VirusScanner> own) {
         Optional<VirusScanner> scanner =
                 own.or(() -> clamd.isBlank() ? Optional.empty() : Optional.of(Clamd.at(clamd, scanPatience)));

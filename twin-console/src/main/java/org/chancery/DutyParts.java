@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
-/** What the screens of duties share, and the list of staff kept as the accounts say. */
+/** Beans for the organisation views and for synchronising the staff list with the accounts. */
 @Configuration(proxyBeanMethods = false)
 class DutyParts {
 
@@ -22,7 +22,7 @@ class DutyParts {
         return new DutyScreens(engine.workplace().duties(), refusals, people, texts);
     }
 
-    /** Whoever cannot sign in is given no task. */
+    /** Excludes accounts that cannot sign in, so that no tasks are assigned to them. */
     @Bean
     StaffRoll staffRoll(Accounts accounts, Engine engine, Environment environment) {
         boolean demo = environment.acceptsProfiles(Profiles.of("demo"));

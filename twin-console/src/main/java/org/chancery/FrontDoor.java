@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One address for a cluster on this machine. All connections go to one node, since a person's screens live in it. If it
- * takes none, the next one takes over at once; if it takes them and is not ready to serve, after a while, since pages load
- * anew then. On machines of their own, a proxy that ends TLS does this (OPERATING).
+ * A TCP load balancer for a cluster on one machine. All connections go to one node, because UI state is local to a
+ * node. Failover is immediate if that node refuses connections, and delayed if it is only not ready, because switching
+ * reloads all pages. On separate machines, use a TLS-terminating proxy instead (OPERATING).
  */
 final class FrontDoor implements AutoCloseable {
 
@@ -42,7 +42,7 @@ final class FrontDoor implements AutoCloseable {
     private final Duration patience;
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    /** To the nodes. */
+    /** Open connections to the nodes. */
     private final Set<Socket> connections = ConcurrentHashMap.newKeySet();
 
     private volatile boolean visited;
@@ -58,7 +58,7 @@ final class FrontDoor implements AutoCloseable {
         return open(new ServerSocket(port, 0, InetAddress.getLoopbackAddress()), nodes, PATIENCE);
     }
 
-    /** @param patience how long a node may not be ready before people are led to one that is */
+    /** @param patience how long a node may be unready before traffic moves to a ready one */
     static FrontDoor open(ServerSocket door, List<NodeProcess> nodes, Duration patience) {
         FrontDoor open = new FrontDoor(door, nodes, patience);
         Thread.ofPlatform().daemon().name("front-door").start(open::accept);
@@ -66,7 +66,7 @@ final class FrontDoor implements AutoCloseable {
         return open;
     }
 
-    /** Begins with the first visitor: of nodes that are starting, it means nothing which is ready first. */
+    /** Checks readiness only after the first connection, because the start-up order of nodes is irrelevant. */
     private void watch() {
         long readyAt = System.nanoTime();
         while (!door.isClosed()) {
@@ -107,7 +107,7 @@ final class FrontDoor implements AutoCloseable {
                 Thread.ofVirtual().start(() -> lead(client));
             } catch (IOException e) {
                 LOG.debug("Failed to accept a connection", e);
-                LockSupport.parkNanos(AGAIN_NANOS); // too many open files, say
+                LockSupport.parkNanos(AGAIN_NANOS); // for example, too many open files
             }
         }
     }

@@ -12,9 +12,10 @@ import org.chancery.ledger.Cluster;
 import org.chancery.ledger.Joining;
 
 /**
- * {@code ./chancery join}: prepares a new node of a running cluster, or a new key for one that is stopped. Prints the line
- * that two administrators order on any node, waits until they have, and fetches what the node needs. Broken off, it is
- * repeated as it was. Ends with 0 if the node can be started, 1 if nothing was changed.
+ * {@code ./chancery join}: prepares a new node for a running cluster, or a new key for a stopped node. Prints the
+ * membership change for two administrators to approve on any node, waits for approval, then fetches what the node
+ * needs. If interrupted, it can be rerun unchanged. Exits with 0 if the node can be started, or 1 if nothing was
+ * changed.
  */
 public final class JoinCommand {
 
@@ -33,7 +34,7 @@ public final class JoinCommand {
         this.err = err;
     }
 
-    /** @param arguments the data folder; for a new node also the file {@code cluster} and its own HOST:PORT */
+    /** @param arguments the data directory; for a new node, also the {@code cluster} file and the node's HOST:PORT */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);

@@ -18,14 +18,14 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertiesPropertySource;
 
 /**
- * A data folder that has had a city has it again at its next start, since its open cases wait for the twin. The settings
- * stand in {@code city.properties} there, and count for less than any that are given.
+ * Persists the city settings in {@code city.properties} in the data directory and reloads them on start, because open
+ * cases depend on the twin. Any explicit setting takes precedence.
  */
 final class KeptCity implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
     private static final String FILE = "city.properties";
 
-    /** A real office would have made-up readings in its ledger for ever. */
+    /** Thrown outside demo mode, where simulated readings would stay in a production ledger permanently. */
     static final class NotReal extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -47,7 +47,7 @@ final class KeptCity implements ApplicationListener<ApplicationEnvironmentPrepar
                 environment);
     }
 
-    /** @throws NotReal if a city would be simulated outside a demonstration */
+    /** @throws NotReal if simulation is enabled outside demo mode */
     static void recall(Path folder, ConfigurableEnvironment environment) {
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
@@ -74,7 +74,7 @@ final class KeptCity implements ApplicationListener<ApplicationEnvironmentPrepar
                 """.formatted(city.simulated(), city.seed(), city.sensors());
         Path file = folder.resolve(FILE);
         try {
-            // Only what is new: a node has to start on a full disk too.
+            // Write only on change: a node must be able to start on a full disk.
             if (!Files.exists(file) || !Files.readString(file).equals(settings)) {
                 Path fresh = Files.writeString(
                         folder.resolve(FILE + ".new"), settings, CREATE, TRUNCATE_EXISTING, WRITE, SYNC);

@@ -28,24 +28,24 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * {@code ./chancery keys}: changes a key of a log whose node does not run, and records it in the log.
+ * {@code ./chancery keys}: changes a log key on a stopped node and records the change in the log.
  *
  * <pre>
- * officer NAME FILE                                makes an officer's own key and tells its public half
- * calendar FILE --as NAME=FILE [--as NAME=FILE]    signs a calendar of holidays; the node may run
- * rotate --as NAME=FILE                            the key served long enough
- * lost --as NAME=FILE                              nobody has it any more
+ * officer NAME FILE                                create an officer's key and print its public key
+ * calendar FILE --as NAME=FILE [--as NAME=FILE]    sign a holiday calendar; the node may be running
+ * rotate --as NAME=FILE                            rotate the key routinely
+ * lost --as NAME=FILE                              replace a lost key
  * stolen --since TIME --as NAME=FILE --as NAME=FILE [--key VKEY]
- *                                                  somebody else may have it; VKEY: it is one given up before
- * begin --line LINE --as NAME=FILE                 the log signs with one more line
- * end --line LINE --as NAME=FILE                   it no longer does
- * rebuild                                          makes log.keys again, which is gone, out of the log's entries
+ *                                                  revoke a compromised key; VKEY selects a retired key
+ * begin --line LINE --as NAME=FILE                 add a signature algorithm
+ * end --line LINE --as NAME=FILE                   remove a signature algorithm
+ * rebuild                                          rebuild a missing log.keys from the log entries
  * </pre>
  *
- * <p>These concern the Ed25519 key, or with {@code --line p-256} or {@code --line sm2} that of another line; {@code
- * --label LABEL} names the new key of a token.
+ * <p>The commands apply to the Ed25519 key unless {@code --line p-256} or {@code --line sm2} is given.
+ * {@code --label LABEL} identifies the new key in a token.
  *
- * <p>Ends with 0 if it was done, 2 if it was not.
+ * <p>Exits with 0 on success, or 2 on failure.
  */
 public final class KeysCommand {
 
@@ -65,7 +65,7 @@ public final class KeysCommand {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
-    /** @param arguments the data folder, the order, and settings as {@code --chancery.…=…} */
+    /** @param arguments the data directory, the subcommand, and settings as {@code --chancery.…=…} */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -180,7 +180,7 @@ public final class KeysCommand {
                 .run(settings);
     }
 
-    /** Only the typed settings of the application, none of its screens. */
+    /** Loads only the configuration properties, without the UI. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 
@@ -193,7 +193,7 @@ public final class KeysCommand {
         return new MessageFormat(texts.getString(key), Locale.ROOT).format(plain);
     }
 
-    /** The arguments are no order. */
+    /** Thrown if the arguments are invalid. */
     private static final class NotUnderstood extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -254,7 +254,7 @@ public final class KeysCommand {
             return new Order(action, line(line.orElse("ed25519"), label), List.copyOf(officers), since, key);
         }
 
-        /** What is to be said of the rest that is to do. */
+        /** Returns the key of the message that describes the remaining steps. */
         String next() {
             if (action.equals("begin") || action.equals("end")) {
                 return "next." + action;

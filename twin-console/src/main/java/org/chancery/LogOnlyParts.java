@@ -32,7 +32,7 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** A log-only node (ADR 0023): its voter and its witness, and what an operator's programs ask of any node. */
+/** Configures a log-only node (ADR 0023): its voter, its witness and the monitoring endpoints. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration(
         exclude = {
@@ -47,7 +47,7 @@ class LogOnlyParts {
 
     private final Texts texts = new Texts(List.of("org.chancery.console.messages"));
 
-    /** Whether the node of these settings runs without a database. */
+    /** Returns whether a node with these settings runs without a database. */
     static boolean areFor(ChanceryProperties properties) {
         return !properties.withDatabase() && Cluster.isLogOnly(properties.data());
     }
@@ -87,7 +87,7 @@ class LogOnlyParts {
         return new RoomHealthIndicator(disk, texts);
     }
 
-    /** At every other address; as a problem (RFC 9457) for programs, which commands print. */
+    /** Responds with 503 on all other paths. API clients get problem details (RFC 9457), which the CLI prints. */
     @Bean
     RouterFunction<ServerResponse> noConsole() {
         return RouterFunctions.route(RequestPredicates.all(), request -> {

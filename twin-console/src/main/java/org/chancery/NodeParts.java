@@ -57,20 +57,20 @@ import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** The node: its data folder, the voters of its ledger, and the engine over them. Closed in the opposite order. */
+/** Configures the node's data directory, ledger voters and engine. They are closed in reverse order. */
 @Configuration(proxyBeanMethods = false)
 class NodeParts {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeParts.class);
 
     private static final String ENGINE_REST = "/engine-rest/*";
-    /** How long before the calendars end the log says so at each start. */
+    /** Number of days before the calendars end from which each start logs a warning. */
     private static final int CALENDAR_NOTICE_DAYS = 60;
 
     private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(4);
     private static final int WITNESSES = 2;
 
-    /** First of all parts: what speaks against the folder is said before a voter starts. */
+    /** Created first, so that problems with the directory are reported before a voter starts. */
     @Bean
     static DataFolder dataFolder(ChanceryProperties properties, Environment environment) throws IOException {
         DataFolder folder = DataFolder.take(properties.data());
@@ -88,7 +88,7 @@ class NodeParts {
         return DiskSpace.of(folder.path(), properties.diskFloor().toBytes());
     }
 
-    /** @param readable read before a voter starts, so that what is wrong with it is said at once */
+    /** @param readable injected only so that configuration errors are reported before a voter starts */
     @Bean
     Quorum quorum(DataFolder folder, ChanceryProperties properties, EngineConfig readable, DiskSpace disk) {
         return start(folder, properties, disk);
@@ -102,7 +102,7 @@ class NodeParts {
         return Quorum.start(config);
     }
 
-    /** A new log cannot begin on a disk that is nearly full; one that has begun can be read. */
+    /** Thrown if a new log would be created on a nearly full disk. An existing log can still be read. */
     static final class NoRoom extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -137,7 +137,7 @@ class NodeParts {
                 : Optional.of(new Signing.Token(token.library(), token.slot(), token.key(), token.pinFile()));
     }
 
-    /** With what this node signs its records, if it does; the key is made at the first start with it. */
+    /** Returns this node's record signing key, if signing is enabled. The key is created on first use. */
     static Optional<NodeKey> recordKey(Path folder, String node, ChanceryProperties.Signatures wanted) {
         String label = wanted.token().recordsKey();
         return switch (wanted.records()) {
@@ -177,20 +177,20 @@ class NodeParts {
         return engine;
     }
 
-    /** They end with the engine. */
+    /** The engine closes the shards. */
     @Bean(destroyMethod = "")
     Shards shards(ShardedEngine engine) {
         return engine.shards();
     }
 
-    /** Under which records name this node. */
+    /** Returns the name that identifies this node in records. */
     static String nodeName(Ledger ledger) {
         return ledger.members()
                 .map(members -> members.self().replace("voter", "engine"))
                 .orElse("engine-1");
     }
 
-    /** @param city whether the office has a twin, without which nobody would work for the city's cases */
+    /** @param city whether the twin is enabled; city cases have no workers without it */
     static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock, HolidayCalendar calendar) {
         LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.CLOSING);
         if (legal.day(clock.instant()).plusDays(CALENDAR_NOTICE_DAYS).isAfter(calendar.last())) {
@@ -208,7 +208,7 @@ class NodeParts {
                 .deployingDirectly(properties.directDeployment());
     }
 
-    /** @throws BadCalendar if the office's own calendars cannot be used; nothing is guessed instead */
+    /** @throws BadCalendar if the custom calendars are unusable; there is no fallback */
     @Bean
     static HolidayCalendar calendar(ChanceryProperties properties) {
         boolean named = !properties.calendars().toString().isEmpty();
@@ -223,7 +223,7 @@ class NodeParts {
         }
     }
 
-    /** The office's own holidays cannot be read. */
+    /** Thrown if the custom holiday calendars cannot be read. */
     static final class BadCalendar extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -244,11 +244,11 @@ class NodeParts {
     ServletRegistrationBean<Servlet> engineRestServlet(EngineRest rest) {
         ServletRegistrationBean<Servlet> servlet = new ServletRegistrationBean<>(rest.servlet(), ENGINE_REST);
         servlet.setAsyncSupported(true);
-        servlet.setLoadOnStartup(-1); // built when the first program asks, so that the console is ready sooner
+        servlet.setLoadOnStartup(-1); // initialise on first request, so that the console starts faster
         return servlet;
     }
 
-    /** Before all others, so that whatever they log names the trace. */
+    /** Runs first, so that the log output of all other filters includes the trace id. */
     @Bean
     FilterRegistrationBean<Filter> traceFilter(Shards shards) {
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new TraceFilter(shards));
@@ -257,7 +257,7 @@ class NodeParts {
         return filter;
     }
 
-    /** After the security filters, which say who calls. */
+    /** Runs after the security filters, which identify the caller. */
     @Bean
     FilterRegistrationBean<Filter> engineRestFilter(EngineRest rest) {
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new ActingCaller(rest.filter()));
@@ -267,7 +267,7 @@ class NodeParts {
         return filter;
     }
 
-    /** After the security filters, before anything is read or relayed. */
+    /** Runs after the security filters and before any read or forwarding. */
     @Bean
     FilterRegistrationBean<Filter> shownEntries(Shards shards, Texts texts) {
         FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new ShownEntries(shards, texts));
@@ -277,7 +277,7 @@ class NodeParts {
         return filter;
     }
 
-    /** Between the security filters and the engine's own. */
+    /** Runs between the security filters and the engine's filter. */
     @Bean
     @Conditional(OfCluster.class)
     FilterRegistrationBean<Filter> engineRestRelay(
@@ -294,7 +294,7 @@ class NodeParts {
         return filter;
     }
 
-    /** Whether the data folder belongs to a node of a cluster. */
+    /** Matches if the data directory belongs to a cluster node. */
     static final class OfCluster implements Condition {
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
@@ -316,7 +316,7 @@ class NodeParts {
         };
     }
 
-    /** @throws BadPasswordFile if it cannot be read */
+    /** @throws BadPasswordFile if the password file cannot be read */
     private static String password(ChanceryProperties.Database wanted) {
         Path file = wanted.passwordFile();
         if (file.toString().isEmpty() && !wanted.password().isEmpty()) {
@@ -329,7 +329,7 @@ class NodeParts {
         }
     }
 
-    /** The database's password cannot be read. */
+    /** Thrown if the database password cannot be read. */
     static final class BadPasswordFile extends RuntimeException {
         private static final long serialVersionUID = 1;
 

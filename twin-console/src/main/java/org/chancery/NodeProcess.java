@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** One node of a cluster on this machine: a process that is started again when it ends. */
+/** A child process that runs one node of a local cluster and is restarted when it exits. */
 final class NodeProcess implements AutoCloseable {
 
     private static final long AGAIN_SECONDS = 3;
@@ -28,7 +28,7 @@ final class NodeProcess implements AutoCloseable {
     private volatile boolean console = true;
     private volatile boolean closed;
 
-    /** @param out where its lines go, each behind its name */
+    /** @param out receives the node's output, each line prefixed with its name */
     NodeProcess(String name, Path data, int port, String profile, PrintStream out) {
         this.name = name;
         this.data = data;
@@ -41,7 +41,7 @@ final class NodeProcess implements AutoCloseable {
         return port;
     }
 
-    /** As it said when it was ready last. */
+    /** Returns whether the node reported a console when it last became ready. */
     boolean hasConsole() {
         return console;
     }
@@ -72,7 +72,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** As this process was started. */
+    /** Builds the command line with this process's JVM options and class path. */
     private List<String> command() {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -10,16 +10,16 @@ import org.chancery.ledger.NodeRole;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code ./chancery nodes}: what the page 'Nodes' shows and does, asked of a running node as one administrator.
+ * {@code ./chancery nodes}: the command-line equivalent of the 'Nodes' page. Calls a running node as an administrator.
  *
  * <pre>
- * list              the nodes, and the newest orders
- * propose LINE…     each line one argument, as join printed it, or 'remove voter-N', 'role …', 'upgrade N'
- * confirm NUMBER    shows the order first, and confirms just that
+ * list              list the nodes and the latest proposals
+ * propose LINE…     one argument per change: as printed by join, or 'remove voter-N', 'role …', 'upgrade N'
+ * confirm NUMBER    print the proposal, then confirm exactly those changes
  * decline NUMBER
  * </pre>
  *
- * <p>The password is asked for, or taken from {@code CHANCERY_PASSWORD}. Ends with 0 if it was done, 1 if not.
+ * <p>Prompts for the password or reads it from {@code CHANCERY_PASSWORD}. Exits with 0 on success, or 1 on failure.
  */
 public final class NodesCommand {
 
@@ -33,7 +33,7 @@ public final class NodesCommand {
         this.terminal = terminal;
     }
 
-    /** @param arguments address of the node, user name, then the order */
+    /** @param arguments the node's URL, the user name, then the subcommand */
     public static void main(String[] arguments) {
         System.exit(new NodesCommand(Terminal.ofProcess()).run(List.of(arguments)));
     }

@@ -10,7 +10,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The words of notices, and the channels that ship. The engine is given every bean that is a {@link NoticeChannel}. */
+/** Configures notification texts and the built-in channels. The engine uses every {@link NoticeChannel} bean. */
 @Configuration(proxyBeanMethods = false)
 class NoticeParts {
 

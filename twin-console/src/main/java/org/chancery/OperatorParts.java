@@ -9,7 +9,7 @@ import org.chancery.engine.Engine;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What the screens of process operators share. */
+/** Beans shared by the process administration views. */
 @Configuration(proxyBeanMethods = false)
 class OperatorParts {
 

@@ -17,22 +17,22 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerSslBundle;
 
 /**
- * How a node calls its own console: where it listens, over TLS if it does so itself. Whoever answers there must show the
- * certificate that this node was given, whatever name stands in it; nobody else's will do.
+ * An HTTP client for calling this node's own console, over TLS if the console uses it. The server must present this
+ * node's certificate; the host name in it is ignored.
  *
  * @param scheme {@code http} or {@code https}
- * @param address host and port, asked for at each call
+ * @param address supplies the host and port for each call
  */
 record OwnConsole(String scheme, Supplier<String> address, HttpClient client) {
 
-    /** @param tls how the console listens; may be {@code null}, as the settings say it */
+    /** @param tls the console's TLS settings; may be {@code null} */
     static OwnConsole of(Ssl tls, SslBundles bundles, Supplier<String> address) {
         return Ssl.isEnabled(tls)
                 ? overTls(() -> WebServerSslBundle.get(tls, bundles).getStores().getKeyStore(), address)
                 : new OwnConsole("http", address, HttpClient.newHttpClient());
     }
 
-    /** @param own holds the console's certificate; asked at each connection, since it may be renewed meanwhile */
+    /** @param own holds the console's certificate; read for each connection, because it may be renewed */
     static OwnConsole overTls(Supplier<KeyStore> own, Supplier<String> address) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -46,12 +46,12 @@ record OwnConsole(String scheme, Supplier<String> address, HttpClient client) {
         }
     }
 
-    /** @param path and query, as a caller sent them */
+    /** @param path the raw path and query, as sent by the caller */
     URI at(String path) {
         return URI.create(scheme + "://" + address.get() + path);
     }
 
-    /** Being the extended kind, it is asked no host names. */
+    /** Trusts only this node's certificate. The JDK adds no host name check to an extended trust manager. */
     private static final class OwnCertificate extends X509ExtendedTrustManager {
 
         private final Supplier<KeyStore> own;

@@ -14,7 +14,7 @@ import org.chancery.engine.VirusScanner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What documents, comments and drafts need. */
+/** Beans for documents, comments and drafts. */
 @Configuration(proxyBeanMethods = false)
 class PaperParts {
 

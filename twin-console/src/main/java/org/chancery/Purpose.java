@@ -13,9 +13,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
 /**
- * What a data folder is for. It is written into the folder ({@code purpose}, one word) at its first start and holds from
- * then on: the demo's passwords are public, so the demo must never open a real folder, and a log whose acts anybody
- * could have done must not be gone on with as a real one.
+ * The mode of a data directory, fixed on first start and stored in its {@code purpose} file. Demo passwords are public,
+ * so demo mode must never open a production directory, and a demo log must never be continued in production.
  */
 enum Purpose {
     DEMO,
@@ -27,7 +26,7 @@ enum Purpose {
         return environment.acceptsProfiles(Profiles.of("demo")) ? DEMO : PRODUCTION;
     }
 
-    /** The folder is for something else; nothing in it was changed. */
+    /** Thrown if the directory has a different mode; nothing was changed. */
     static final class Mixed extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -37,11 +36,11 @@ enum Purpose {
     }
 
     /**
-     * Holds the folder to its purpose, and gives it one if it has none yet.
+     * Checks the directory's mode, or stores it if none is set yet.
      *
-     * @param accounts those that the folder holds
-     * @throws Mixed if the folder is for something else
-     * @throws DataFolder.Unusable if the mark cannot be read or written
+     * @param accounts the accounts in the directory
+     * @throws Mixed if the directory has a different mode
+     * @throws DataFolder.Unusable if the mode file cannot be read or written
      */
     static void settle(Path folder, Purpose wanted, Accounts accounts) {
         Optional<Purpose> marked = read(folder);
@@ -71,7 +70,7 @@ enum Purpose {
         }
     }
 
-    /** Of a folder from before folders were marked. */
+    /** Infers the mode of a directory that predates the mode file. */
     private static Optional<Purpose> byAccounts(Accounts accounts) {
         return accounts.isEmpty()
                 ? Optional.empty()
@@ -103,7 +102,7 @@ enum Purpose {
         }
     }
 
-    /** Beside the file and moved over it, so that a crash leaves no empty one. */
+    /** Writes a temporary file and renames it, so that a crash cannot leave an empty file. */
     private static void write(Path folder, Purpose purpose) {
         try {
             Path fresh = folder.resolve(FILE + ".new");

@@ -18,10 +18,11 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * {@code ./chancery rekey}: renews the group's key of a node that does not run, and first replaces the own keys of
- * voters that are named as lost. Nothing that is sealed is read or written. The ledger tells of it as soon as the node
- * writes again. Ends with 0 if the key was renewed, 1 if nothing was changed, 2 if it was broken off: then it says which
- * keys are others already, and the same command may be repeated.
+ * {@code ./chancery rekey}: rotates the group key of a stopped node, after replacing any voter keys declared lost. No
+ * encrypted data is read or written. The rotation is recorded in the ledger as soon as the node writes again.
+ *
+ * <p>Exits with 0 on success, 1 if nothing was changed, or 2 if interrupted. In the last case it lists the keys already
+ * replaced and can be rerun.
  */
 public final class RekeyCommand {
 
@@ -40,7 +41,7 @@ public final class RekeyCommand {
         this.err = err;
     }
 
-    /** @param arguments the data folder, then the voters whose own key is lost */
+    /** @param arguments the data directory, then the voters whose keys are lost */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -61,7 +62,7 @@ public final class RekeyCommand {
             String generation = Quorum.renewGroupKey(NodeParts.quorumConfig(folder.path(), properties), lost);
             out.println(say("renewed", generation));
             lost.forEach(voter -> out.println(say("replaced", voter)));
-            if (!lost.isEmpty()) { // every voter's folder holds the log's key too, and those of persons
+            if (!lost.isEmpty()) { // each voter's directory also holds the log key and the subject keys
                 out.println(say("also-there", String.join(", ", lost), data));
             }
             return RENEWED;
@@ -81,7 +82,7 @@ public final class RekeyCommand {
         return BROKEN_OFF;
     }
 
-    /** Only the typed settings of the application, none of its screens. */
+    /** Loads only the configuration properties, without the UI. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 

@@ -21,11 +21,11 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * {@code ./chancery repair}: makes the rows of a stopped node's database what the ledger says, and names each. The ledger
- * tells of it at the next start. On a running node an administrator does the same on the audit screen.
+ * {@code ./chancery repair}: restores the database rows of a stopped node from the ledger and lists them. The repair is
+ * recorded in the ledger on the next start. On a running node, administrators use the audit view instead.
  *
- * <p>Ends with 0 if all rows are right now, 1 if some are not, 2 if nothing was done. Shards that end
- * differently make it 1.
+ * <p>Exits with 0 if all rows are now correct, 1 if some are not or the shards have different results, or 2 if nothing
+ * was done.
  */
 public final class RepairCommand {
 
@@ -41,7 +41,7 @@ public final class RepairCommand {
         this.err = err;
     }
 
-    /** @param arguments the data folder, the ground, then settings as {@code --chancery.…=…} */
+    /** @param arguments the data directory, the reason, then settings as {@code --chancery.…=…} */
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
@@ -65,7 +65,7 @@ public final class RepairCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return notDone(e.toString());
-        } catch (IOException | RuntimeException | Error failure) { // uncaught, it would end with 1: rows are wrong
+        } catch (IOException | RuntimeException | Error failure) { // if uncaught, the exit code would be 1, which means wrong rows
             return notDone(StartFailure.line(failure).orElseGet(failure::toString));
         }
     }
@@ -75,7 +75,7 @@ public final class RepairCommand {
         return NOT_DONE;
     }
 
-    /** Only the typed settings of the application, none of its screens. */
+    /** Loads only the configuration properties, without the UI. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 

@@ -30,22 +30,23 @@ import org.chancery.ledger.Members;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Operaton's REST API on a node that stands by. What is read is answered here, and so are filings and acts on tasks, which
- * find the leader by themselves; everything else by the leader of the shard that the address names. The call travels over
- * the members' own connections and is made there again, by whoever made it here, on that node's own address; so it passes
- * the same checks, and no password crosses the network in clear.
+ * Forwards Operaton REST calls from a standby to the leader of the shard in the URL. Reads are served locally, as are
+ * process starts and task commands, which the engine forwards itself.
+ *
+ * <p>The request travels over the cluster connections, and the leader repeats it against its own endpoint with the
+ * caller's credentials. It therefore passes the same checks, and no password crosses the network in plaintext.
  */
 final class RestRelay implements Filter {
 
     private static final String TOPIC = "engine-rest";
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    /** A leader that was stopped or cut off says nothing: after each such time, who waits looks whether it leads still. */
+    /** Interval for rechecking leadership while waiting, since a stopped or partitioned leader never responds. */
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     private static final int MAX_BYTES = 8 * 1024 * 1024;
 
-    /** Those that say who calls, what is sent, and what is wanted. */
+    /** Headers that identify the caller and describe the content and the expected response. */
     private static final List<String> PASSED_ON = List.of(
             "Authorization", "Content-Type", "Accept", "Accept-Language", "Idempotency-Key", ShownEntries.AFTER);
 
@@ -56,13 +57,13 @@ final class RestRelay implements Filter {
     private final ShardLeaders leaders;
     private final Members members;
 
-    /** @param site scheme, host and port under which the caller knows the cluster */
+    /** @param site the scheme, host and port that the caller used */
     private record Call(
             String method, String site, String address, String client, Map<String, String> headers, byte[] body) {}
 
     private record Reply(int status, Map<String, String> headers, byte[] body) {}
 
-    /** @param members of the main ledger, whose connections carry the calls of all shards */
+    /** @param members the main ledger's messaging, which carries the requests of all shards */
     RestRelay(Shards shards, Members members, OwnConsole own) {
         this.leaders = new ShardLeaders(shards, members);
         this.members = members;
@@ -80,7 +81,7 @@ final class RestRelay implements Filter {
                 || request.getContentLengthLong() > MAX_BYTES;
         Optional<String> leader = here ? Optional.empty() : leaders.awaitOther(shard);
         if (leader.isEmpty()) {
-            chain.doFilter(incoming, outgoing); // which refuses what is too long, or says why nothing can be written
+            chain.doFilter(incoming, outgoing); // the engine rejects oversized requests, or reports why it cannot write
             return;
         }
         Reply reply = reply(shard, leader.get(), call(request));
@@ -126,7 +127,7 @@ final class RestRelay implements Filter {
         }
     }
 
-    /** The leader may have done it before it died. */
+    /** The leader may have executed the request before it failed. */
     private static Reply lost(String why) {
         Map<String, Object> body = Map.of(
                 "type", "UnknownOutcome",
@@ -137,7 +138,7 @@ final class RestRelay implements Filter {
         return new Reply(504, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
     }
 
-    /** The leader's side. */
+    /** Executes a forwarded request on the leader. */
     private static Reply made(OwnConsole own, Call call) {
         HttpRequest.Builder request = HttpRequest.newBuilder(own.at(call.address()))
                 .timeout(PATIENCE)
@@ -162,7 +163,7 @@ final class RestRelay implements Filter {
         }
     }
 
-    /** Links name the address at which this node called itself, which means nothing to the caller. */
+    /** Rewrites links from this node's internal URL to the URL that the caller used. */
     private static byte[] relinked(byte[] json, OwnConsole own, Call call) {
         String link = "\"href\":\"";
         return new String(json, StandardCharsets.UTF_8)

@@ -18,7 +18,7 @@ import org.chancery.console.shell.Texts;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A running node as a command asks it: over its API, as one person. */
+/** An HTTP client with which CLI commands call a running node's API as one user. */
 final class RunningNode {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -35,14 +35,14 @@ final class RunningNode {
         this.terminal = terminal;
     }
 
-    /** What a command does with the node. */
+    /** The API calls that a command makes. */
     @FunctionalInterface
     interface Calls {
-        /** @return with what the command ends */
+        /** @return the command's exit code */
         int make() throws IOException, InterruptedException, Refused;
     }
 
-    /** A refusal of the node, in its words. */
+    /** Thrown if the node rejects a request; carries the node's error message. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -51,7 +51,7 @@ final class RunningNode {
         }
     }
 
-    /** Makes the calls as this user. Where that fails, says why and returns 1. */
+    /** Runs the action as this user. On failure, prints the reason and returns 1. */
     int as(String user, Calls calls) {
         if (isOverheard(address)) {
             terminal.err().println("chancery: " + say("overheard", address));
@@ -76,14 +76,17 @@ final class RunningNode {
         return 1;
     }
 
-    /** Whether others could read the password on its way: whoever has two administrators' orders alone. */
+    /**
+     * Returns whether the password would cross the network unencrypted. An attacker with two administrators' passwords
+     * could approve changes alone.
+     */
     private static boolean isOverheard(String address) {
         try {
             URI node = URI.create(address);
             return "http".equalsIgnoreCase(node.getScheme())
                     && !InetAddress.getByName(node.getHost()).isLoopbackAddress();
         } catch (IllegalArgumentException | UnknownHostException unknown) {
-            return false; // the request says so
+            return false; // the request will report the error
         }
     }
 

@@ -12,8 +12,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
 
 /**
- * Which other node executes a shard. A call that was sent to a dead leader has an outcome that nobody knows, so the leader
- * is asked first whether it is there: that question can be repeated until an election is over.
+ * Finds the remote leader of a shard. A request sent to a dead leader has an unknown outcome, so the leader is probed
+ * first; the probe is safe to retry until an election finishes.
  */
 final class ShardLeaders {
 
@@ -26,14 +26,17 @@ final class ShardLeaders {
     private final Shards shards;
     private final Members members;
 
-    /** @param members of the main ledger, whose connections carry the questions of all shards */
+    /** @param members the main ledger's messaging, which carries the probes of all shards */
     ShardLeaders(Shards shards, Members members) {
         this.shards = shards;
         this.members = members;
         members.answer(TOPIC, name -> executes(new String(name, StandardCharsets.UTF_8)) ? YES : new byte[] {0});
     }
 
-    /** Waits out an election. Empty if this node has to answer: it leads, or has to say why nothing can be written. */
+    /**
+     * Waits for any election to finish. Returns empty if this node must respond, either as leader or to report why it
+     * cannot write.
+     */
     Optional<String> awaitOther(String shard) {
         long end = System.nanoTime() + ELECTION.toNanos();
         while (isAnothers(shard)
@@ -48,12 +51,12 @@ final class ShardLeaders {
         return Optional.empty();
     }
 
-    /** Who leads it, as far as this node has heard. */
+    /** Returns the shard's leader, as last known to this node. */
     Optional<String> named(String shard) {
         return engine(shard).flatMap(engine -> engine.ledger().members()).flatMap(Members::leader);
     }
 
-    /** Or may be in a moment. */
+    /** Returns whether another node leads the shard, or may be about to. */
     private boolean isAnothers(String shard) {
         return engine(shard)
                 .filter(engine -> switch (engine.availability()) {

@@ -9,14 +9,15 @@ import org.chancery.console.shell.Texts;
 import tools.jackson.databind.JsonNode;
 
 /**
- * {@code ./chancery shards}: what the page 'Shards' shows and does, asked of a running node as an administrator.
+ * {@code ./chancery shards}: the command-line equivalent of the 'Shards' page. Calls a running node as an
+ * administrator.
  *
  * <pre>
  * list
- * add NAME JURISDICTION…    for good
+ * add NAME JURISDICTION…    cannot be undone
  * </pre>
  *
- * <p>The password is asked for, or taken from {@code CHANCERY_PASSWORD}. Ends with 0 if it was done, 1 if not.
+ * <p>Prompts for the password or reads it from {@code CHANCERY_PASSWORD}. Exits with 0 on success, or 1 on failure.
  */
 public final class ShardsCommand {
 
@@ -29,7 +30,7 @@ public final class ShardsCommand {
         this.terminal = terminal;
     }
 
-    /** @param arguments address of the node, user name, then the order */
+    /** @param arguments the node's URL, the user name, then the subcommand */
     public static void main(String[] arguments) {
         System.exit(new ShardsCommand(Terminal.ofProcess()).run(List.of(arguments)));
     }

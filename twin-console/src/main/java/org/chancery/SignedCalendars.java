@@ -10,9 +10,9 @@ import org.chancery.ledger.OfficerSignatures;
 import org.chancery.rules.CalendarFile;
 
 /**
- * A calendar of the office's own moves every deadline, so it holds only as two officers have signed it.
+ * Signs and verifies custom calendars. A calendar affects every deadline, so two officers must sign it.
  *
- * @param data the folder whose {@code officers.vkey} names them
+ * @param data the directory whose {@code officers.vkey} lists the officers
  */
 record SignedCalendars(Path data) {
 
@@ -26,7 +26,7 @@ record SignedCalendars(Path data) {
         return OfficerSignatures.count(data.resolve("officers.vkey"), note(file), file.signatures());
     }
 
-    /** Adds a line for each of them to the file; returns it as it is then. */
+    /** Appends one signature line per officer and returns the updated file. */
     static CalendarFile sign(Path file, List<LogKeys.Officer> officers) throws IOException {
         CalendarFile.read(file);
         if (!Files.readString(file).endsWith("\n")) {

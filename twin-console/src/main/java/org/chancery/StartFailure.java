@@ -20,12 +20,12 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
-/** Says in one line why the node cannot start, where the reason is one that an operator can mend. */
+/** Turns start-up failures that an operator can fix into one-line messages. */
 final class StartFailure {
 
     private StartFailure() {}
 
-    /** The line, or empty if the failure is a fault of ours and wants its whole stack. */
+    /** Returns the message, or empty if the failure is a bug and needs a full stack trace. */
     static Optional<String> line(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof PortInUseException port) {
@@ -54,7 +54,7 @@ final class StartFailure {
         return Optional.empty();
     }
 
-    /** Names the setting and where it was set; its value may be a secret. */
+    /** Reports the setting's name and origin but not its value, which may be a secret. */
     private static String badSetting(BindException setting) {
         ConfigurationProperty property = setting.getProperty();
         String where = property == null || property.getOrigin() == null ? "" : " (" + property.getOrigin() + ")";
@@ -66,7 +66,7 @@ final class StartFailure {
         return "Port " + port + " is in use; stop the process that uses it or choose another with --port.";
     }
 
-    /** The demo would be open to other machines. */
+    /** Thrown if other machines could reach the demo. */
     static final class DemoReachable extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -77,7 +77,7 @@ final class StartFailure {
         }
     }
 
-    /** Refuses the demo profile on any address but a loopback one, before anything else starts. */
+    /** Rejects the demo profile on a non-loopback address, before anything else starts. */
     static final class DemoStaysHere implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
         @Override
@@ -102,7 +102,7 @@ final class StartFailure {
         }
     }
 
-    /** Looks whether the port is free before anything else starts, so that the answer comes at once. */
+    /** Checks that the port is free before anything else starts, to fail fast. */
     static final class PortFirst implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
         @Override
@@ -112,8 +112,8 @@ final class StartFailure {
         }
 
         /**
-         * @throws PortInUseException if something listens there
-         * @throws BadPort if this is no port, or this user or this machine cannot listen there
+         * @throws PortInUseException if the port is in use
+         * @throws BadPort if the port is invalid, or this user or machine cannot bind to it
          */
         static void check(String given, String address) {
             int port = port(given);
@@ -151,7 +151,7 @@ final class StartFailure {
         }
     }
 
-    /** The console cannot listen where it was told to. */
+    /** Thrown if the console cannot listen on the configured address and port. */
     static final class BadPort extends RuntimeException {
         private static final long serialVersionUID = 1;
 

@@ -16,12 +16,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
-/**
- * What a person reads in the terminal once the node is ready, and when it stops; a line of the log where programs read it.
- */
+/** Prints a summary when the node is ready and when it stops. With structured logging, logs a line instead. */
 class StartReport {
 
-    /** In the line that says that the node is ready. */
+    /** Marks a log-only node in the ready message. */
     static final String LOG_ONLY = "as a log-only node";
 
     private static final Logger LOG = LoggerFactory.getLogger(StartReport.class);

@@ -20,16 +20,17 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.SideLedgers;
 
 /**
- * One shard of a node whose voters run and whose engines do not, for the commands that look at its database.
+ * A shard whose voters are running but whose engine is not, for commands that inspect its database.
  *
- * @param certain whether its ledger was found to hold all that was committed; if not, nothing may be held against it
+ * @param certain whether its ledger is known to hold all committed entries; if not, it must not be used for comparisons
  */
 record StoppedShard(String name, Ledger ledger, EngineConfig config, PersonKeys keys, boolean certain) {
 
     /**
-     * The main one, then the others by name. Those are waited for all at once: many may lack a quorum for one reason.
+     * Returns the main shard, then the others by name. The others are awaited in parallel, since many may lack a quorum
+     * for the same reason.
      *
-     * @param patience how long the quorum of a shard is waited for, by its name
+     * @param patience the quorum timeout for each shard name
      */
     static List<StoppedShard> all(Quorum quorum, ChanceryProperties properties, Function<String, Duration> patience)
             throws InterruptedException {
@@ -79,7 +80,7 @@ record StoppedShard(String name, Ledger ledger, EngineConfig config, PersonKeys 
                 .keepingIn(properties.data().resolve("engine"));
     }
 
-    /** Of its database on H2, below the data folder. */
+    /** Returns the directory of the shard's H2 database, relative to the data directory. */
     String folder() {
         return name.equals(Shards.MAIN) ? "engine/h2" : "engine/shards/" + name + "/h2";
     }

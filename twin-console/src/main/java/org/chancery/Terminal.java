@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Where a command that asks a {@link RunningNode} speaks with its user.
+ * The input and output of a command that uses a {@link RunningNode}.
  *
- * @param password empty if nobody can be asked
+ * @param password supplies the password, or empty if the user cannot be prompted
  */
 record Terminal(Locale locale, PrintStream out, PrintStream err, Supplier<Optional<String>> password) {
 
-    /** That of this process. The password is taken from {@code CHANCERY_PASSWORD}, or asked for. */
+    /** Returns this process's terminal. It reads the password from {@code CHANCERY_PASSWORD} or prompts for it. */
     static Terminal ofProcess() {
         return new Terminal(
                 Locale.getDefault(),

@@ -17,9 +17,9 @@ import org.chancery.ledger.Committed;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Gives each request a trace: the caller's, if it sent one (W3C Trace Context, {@code traceparent}), or a new one. Who
- * changes something is told its id ({@code traceresponse}) and the leaves that hold the records of it ({@code
- * Chancery-Leaf}), with which a receipt is asked for.
+ * Assigns each request a trace id, either the caller's (W3C Trace Context, {@code traceparent}) or a new one. Responses
+ * to writes carry the id ({@code traceresponse}) and the leaves written ({@code Chancery-Leaf}), for which the caller
+ * can request receipts.
  */
 final class TraceFilter extends OncePerRequestFilter {
 
@@ -27,7 +27,7 @@ final class TraceFilter extends OncePerRequestFilter {
     static final String RESPONSE = "traceresponse";
     static final String LEAF = Trace.LEAF;
 
-    /** Version, trace, caller's span, flags; later versions may add more. */
+    /** Version, trace id, parent span id and flags; later versions may add fields. */
     private static final Pattern FORM =
             Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-.*)?");
 
@@ -56,7 +56,7 @@ final class TraceFilter extends OncePerRequestFilter {
         }
     }
 
-    /** One request may write to several ledgers; a leaf that is not the main one's has its shard in front. */
+    /** Prefixes leaves outside the main ledger with their shard, since a request may write to several ledgers. */
     private String place(Committed leaf) {
         return shards.all().stream()
                 .skip(1)
@@ -68,13 +68,13 @@ final class TraceFilter extends OncePerRequestFilter {
                 .orElseGet(() -> Long.toString(leaf.index()));
     }
 
-    /** The id of the trace that a header names; empty if there is none, or it is not written as it should be. */
+    /** Returns the header's trace id, or empty if the header is missing or malformed. */
     static Optional<String> given(String header) {
         Matcher read = FORM.matcher(header == null ? "" : header);
         return read.matches() ? Optional.of(read.group(1)) : Optional.empty();
     }
 
-    /** As {@code traceparent} and {@code traceresponse} have it, with this node's own new span; nothing is sampled. */
+    /** Formats a {@code traceparent} or {@code traceresponse} value with a new span id and sampling off. */
     static String header(String trace) {
         return "00-" + trace + "-" + fresh().substring(16) + "-00";
     }

@@ -4,13 +4,13 @@ import java.util.List;
 import org.chancery.engine.EngineNode;
 import org.chancery.ledger.WitnessProcess;
 
-/** {@code ./chancery witness}: a witness that cosigns, with the engine's second opinion as its judge. */
+/** {@code ./chancery witness}: runs a cosigning witness with the engine's conformance checker. */
 public final class WitnessProgram {
 
     private WitnessProgram() {}
 
     public static void main(String[] arguments) {
-        // before anything logs: what happens to a witness it says in sentences of its own
+        // must precede any logging: the witness prints its own status messages
         System.setProperty("logback.configurationFile", "witness-logback.xml");
         System.exit(WitnessProcess.run(List.of(arguments), EngineNode::judge));
     }

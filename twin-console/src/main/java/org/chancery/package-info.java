@@ -1,2 +1,2 @@
-/** The application: starts one node and its console, and holds the only place where the parts are put together. */
+/** The application's composition root: wires the modules together and starts one node with its console. */
 package org.chancery;

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The command on a data folder that an engine and three voters made. Before each test the database of the last stop is
- * put in place; the ledger stays as it is through all of them, since no audit adds to it.
+ * Runs the audit command on a data directory created by an engine and three voters. The database from the last shutdown
+ * is restored before each test; the ledger is shared, since an audit never appends to it.
  */
 @Tag(Suite.FAULTS)
 class AuditCommandIT {
@@ -75,7 +75,7 @@ class AuditCommandIT {
 
     @BeforeAll
     static void twoRunsOfANode() throws Exception {
-        assertThat(audit(data).text()).contains("holds no ledger"); // sets up the log's levels too, as at any start
+        assertThat(audit(data).text()).contains("holds no ledger"); // also configures log levels, as any startup does
         headBefore = runAndFile("before");
         keep("older.mv.db");
         head = runAndFile("after");
@@ -95,7 +95,7 @@ class AuditCommandIT {
                             false),
                     quorum.ledger(),
                     quorum.personKeys())) {
-                // its first question is for keys: a group that has just started may not answer that yet
+                // the first request is for keys, which a newly started group may not serve yet
                 PATIENT.on(() -> engine.cases()
                         .start(FOUNDER, "permit", Map.of("company", "天山乳业", "citizen", "650102199003074516"), key));
             }
@@ -128,7 +128,7 @@ class AuditCommandIT {
 
     private record Said(int exit, String text) {}
 
-    /** Runs the command, which must leave every file of the database as it was. */
+    /** Runs the command and asserts that no database file changed. */
     private static Said audit(Path folder, String... options) throws IOException {
         Map<String, byte[]> before = files();
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -193,7 +193,7 @@ class AuditCommandIT {
         assertThat(said.exit()).isEqualTo(AuditCommand.AGREES);
     }
 
-    /** Two permits are filed and nobody works on them: all is lawful, but no clock runs for either. */
+    /** Two applications are submitted and left idle: both are conformant, but neither has a running clock. */
     @Test
     void everyCaseIsJudgedOnItsModel() throws Exception {
         Said said = audit(data, "--conformance");

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that works is copied, and made again: with its cases, and with personal data as long as the keys are there. */
+/** Backs up and restores a running node, with its cases and, if the keys are available, its personal data. */
 @Tag(Suite.FAULTS)
 class BackupCommandIT {
 
@@ -62,7 +62,7 @@ class BackupCommandIT {
             {"id":"apply","components":[{"type":"textfield","key":"company",
               "properties":{"privacy":"public","title":"true"}},{"type":"textfield","key":"citizen"}]}""";
 
-    /** Of two parts. */
+    /** Large enough to be stored in two parts. */
     private static final byte[] LEASE = ("%PDF-1.7 " + "lease ".repeat(200_000)).getBytes(StandardCharsets.US_ASCII);
 
     @TempDir
@@ -100,7 +100,7 @@ class BackupCommandIT {
         return Quorum.start(QuorumConfig.singleMachine("chancery.local/main", data));
     }
 
-    /** The case's document can be read just if this can; else it can be handed in again. */
+    /** Also asserts that the document is readable exactly when the field is, and can otherwise be uploaded again. */
     private Optional<String> citizen(String folder, String number) {
         Path data = temp.resolve(folder);
         try (Quorum quorum = quorum(data);
@@ -150,7 +150,7 @@ class BackupCommandIT {
             assertThat(said.code).as(said.text).isZero();
             assertThat(said.text).contains("THE PERSONAL DATA KEYS ARE NOT IN IT");
         }
-        // It does not run now, and is started for it.
+        // The node is stopped now, so the command starts it for the backup.
         Said said = run(Locale.CHINA, "backup", backup, data.toString(), persons, "", "");
         assertThat(said.code).as(said.text).isZero();
         assertThat(said.text).contains("已备份", "个人密钥已写入 " + persons);
@@ -214,7 +214,7 @@ class BackupCommandIT {
             attach(engine, number);
             for (Ledger ledger :
                     List.of(quorum.ledger(), engine.shards().engine("east").ledger())) {
-                ledger.receipt(ledger.head().size() - 1); // a backup goes as far as a signed checkpoint
+                ledger.receipt(ledger.head().size() - 1); // a backup extends only to the latest signed checkpoint
             }
             return number;
         }

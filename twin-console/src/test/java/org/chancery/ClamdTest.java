@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Before a daemon that reads what clamd(8) says is sent, and answers as it is told. */
+/** Uses a fake daemon that reads the clamd(8) protocol and returns a configured response. */
 class ClamdTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One node of a cluster stands and is audited, while the others go on. */
+/** Audits one stopped node of a cluster while the others keep running. */
 @Tag(Suite.CLUSTER)
 class ClusterAuditIT {
 
@@ -40,7 +40,7 @@ class ClusterAuditIT {
         List<Cluster.Seat> seats = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
             Path folder = temp.resolve("node-" + node);
-            DataFolder.take(folder).close(); // made for its owner alone
+            DataFolder.take(folder).close(); // creates it with owner-only permissions
             seats.add(new Cluster.Seat(folder, "127.0.0.1", TrialPorts.next()));
         }
         Cluster.found(ORIGIN, seats, Signing.PLAIN);
@@ -51,7 +51,7 @@ class ClusterAuditIT {
                 PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8)) {
             first.ledger().members().orElseThrow().mayLead(true);
             second.ledger().members().orElseThrow().mayLead(true);
-            start(seats.get(2)).close(); // it ran once, and now stands
+            start(seats.get(2)).close(); // has run once and is now stopped
             int code = new AuditCommand(Locale.ENGLISH, out, out)
                     .run(List.of(seats.get(2).data().toString(), "--conformance", "--chancery.origin=" + ORIGIN));
             assertThat(code).as(told.toString(StandardCharsets.UTF_8)).isEqualTo(AuditCommand.AGREES);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** How a command ended, and all that it printed. */
+/** The exit code and full output of a command. */
 public record CommandRun(int exit, String text) {
 
     static CommandRun of(ToIntFunction<PrintStream> command) {

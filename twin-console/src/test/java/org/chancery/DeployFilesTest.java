@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
-/** The files of {@code docs/deploy}, as far as they can be checked without the systems that they are for. */
+/** Checks the files in {@code docs/deploy} as far as possible without their target systems. */
 class DeployFilesTest {
 
     private static final Path DEPLOY = Path.of("../docs/deploy");

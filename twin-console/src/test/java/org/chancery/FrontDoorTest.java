@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Where the common address leads when a node lives, and is of no use. */
+/** Tests routing from the shared endpoint when a node is alive but unusable. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FrontDoorTest {
 
@@ -58,7 +58,7 @@ class FrontDoorTest {
         }
     }
 
-    /** Without a quorum none is: then people keep their screens, and read there why. */
+    /** Without a quorum no node is ready, so users keep their screens, which show the reason. */
     @Test
     void nobodyIsMovedWhileNoOtherNodeIsReady() throws Exception {
         open(node("first", NOT_READY), node("second", NOT_READY));
@@ -94,7 +94,7 @@ class FrontDoorTest {
         opened.add(FrontDoor.open(door, nodes, Duration.ofMillis(300)));
     }
 
-    /** All that was answered; nothing if the door hung up. */
+    /** Returns the full response, or an empty string if the load balancer disconnected. */
     private String visit() {
         try (Socket socket = new Socket(HERE, port)) {
             socket.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(UTF_8));

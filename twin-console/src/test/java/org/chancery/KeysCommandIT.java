@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The command on the data folder of a node that does not run. */
+/** Runs the keys command on the data directory of a stopped node. */
 @Tag(Suite.CLUSTER)
 class KeysCommandIT {
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The program on the folder of a log-only node, beside one other voter of three. */
+/** Starts the application as a log-only node, with one other of the three voters running. */
 @Tag(Suite.CLUSTER)
 class LogOnlyStartIT {
 
@@ -77,7 +77,7 @@ class LogOnlyStartIT {
         assertThat(run.exit()).isEqualTo(exit);
     }
 
-    /** @return the folder of the third node, with the line in its list that the order leaves */
+    /** @return the third node's directory, with the line that the membership change would add to its member list */
     private Path found() throws IOException {
         Cluster.found(ORIGIN, List.of(seat(1), seat(2), seat(3)), Signing.PLAIN);
         Files.writeString(temp.resolve("node-3/cluster"), "log-only voter-3\n", StandardOpenOption.APPEND);
@@ -86,11 +86,11 @@ class LogOnlyStartIT {
 
     private Cluster.Seat seat(int node) throws IOException {
         Path folder = temp.resolve("node-" + node);
-        DataFolder.take(folder).close(); // made for its owner alone
+        DataFolder.take(folder).close(); // creates it with owner-only permissions
         return new Cluster.Seat(folder, "127.0.0.1", TrialPorts.next());
     }
 
-    /** During an election there is no quorum. */
+    /** Polls, because there is no quorum during an election. */
     private void awaitAnswer(String path, int code, String status) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         HttpResponse<String> answer = get(path, "Accept", "*/*");

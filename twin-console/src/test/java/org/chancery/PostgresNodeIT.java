@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** The application and its commands with the settings for PostgreSQL, as an operator gives them. */
+/** Runs the application and its commands with PostgreSQL settings, as an operator supplies them. */
 @Requires(Tool.POSTGRESQL)
 @Tag(Suite.POSTGRES)
 class PostgresNodeIT {
@@ -88,7 +88,7 @@ class PostgresNodeIT {
         awaitRest(engine);
     }
 
-    /** A step that the stop breaks off may be in the ledger alone, and the audit would call the database behind. */
+    /** A step interrupted by shutdown may be in the ledger only, and the audit would report the database as behind. */
     private static void awaitRest(Engine engine) throws InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (engine.workload().dueJobs() > 0 || engine.replayLag() > 0) {

@@ -18,7 +18,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 
-/** The demo, whose passwords are public, and a real folder never meet. */
+/** The demo, whose passwords are public, must never share a data directory with production. */
 class PurposeTest {
 
     @TempDir
@@ -35,7 +35,7 @@ class PurposeTest {
     void theDemoDoesNotOpenAFolderWithARealAccount() throws Exception {
         open("prod");
         new Accounts(data).put(List.of(account("liu", false)));
-        Files.delete(data.resolve("purpose")); // as folders were before they were marked
+        Files.delete(data.resolve("purpose")); // simulates a directory from before the marker file existed
         String before = Files.readString(data.resolve("accounts.json"));
 
         assertThat(refusal("demo"))
@@ -93,7 +93,7 @@ class PurposeTest {
         return new Account(name, "hash", "p-" + name, Map.of(), "tax", Set.of(), Set.of(), demo);
     }
 
-    /** As a start does it first; the folder is free again afterwards. */
+    /** Performs the first step of startup, then releases the directory. */
     private void open(String profile) throws Exception {
         MockEnvironment environment = new MockEnvironment().withProperty("chancery.data", data.toString());
         environment.setActiveProfiles(profile);

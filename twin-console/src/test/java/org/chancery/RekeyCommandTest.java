@@ -67,7 +67,7 @@ class RekeyCommandTest {
         assertThat(run(Locale.ENGLISH, data).out).contains("generation").doesNotContain("stolen");
     }
 
-    /** The third voter's file cannot be written: by then the second one has another key of its own. */
+    /** Writing the third voter's file fails after the second voter's member key has been replaced. */
     @Test
     @Tag(Suite.CLUSTER)
     void whatIsBrokenOffSaysWhatChangedAndIsRepeated() throws Exception {

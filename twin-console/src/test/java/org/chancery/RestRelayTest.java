@@ -49,7 +49,7 @@ import org.springframework.mock.web.MockFilterChain;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
-/** What a standby takes to the leader keeps its trace, and the answer names the records. */
+/** A request that a standby forwards to the leader keeps its trace, and the response lists the records. */
 class RestRelayTest {
 
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -98,7 +98,7 @@ class RestRelayTest {
         relays(OwnConsole.of(null, null, this::address));
     }
 
-    /** The name in the certificate is the public one, and not the address by which the node calls itself. */
+    /** The certificate holds the public host name, not the address the node uses to call itself. */
     @Test
     @Tag(Suite.CLUSTER)
     void aConsoleWithTlsIsCalledOverTlsAndKnownByItsCertificate() throws Exception {
@@ -164,7 +164,7 @@ class RestRelayTest {
                 .isEqualTo(links("http://permits.example"));
     }
 
-    /** They have an id there, by which the next leader knows whether they were done. */
+    /** The engine gives these commands an id, by which the next leader deduplicates them. */
     @Test
     void filingsAndActsOnTasksAreLeftToTheEngine() throws Exception {
         Pair members = new Pair();
@@ -189,7 +189,7 @@ class RestRelayTest {
         assertThat(members.called).containsExactly("voter-3");
     }
 
-    /** The leader is stopped with the call in its hands: it is not made again, and nobody waits for ever. */
+    /** The leader hangs while handling the call: the call is not retried, and the caller does not wait forever. */
     @Test
     void whoWaitsForALeaderThatWasReplacedHearsThatTheOutcomeIsUnknown() throws Exception {
         AtomicReference<String> named = new AtomicReference<>("voter-1");
@@ -307,7 +307,7 @@ class RestRelayTest {
         assertThat(response.getHeader("Chancery-Leaf")).isEqualTo("4, 5");
     }
 
-    /** Two members in one, who ask each other on threads of their own; whoever is asked says that it executes. */
+    /** Simulates both peers, handling requests on separate threads. Every peer claims to be the executing node. */
     private static final class Pair extends TrialLine {
 
         private final List<String> called = new ArrayList<>();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
-/** Of three shards, the one in the middle has lost two of its three voters. */
+/** Audits three shards, of which the second has lost two of its three voters. */
 @Tag(Suite.CLUSTER)
 class ShardAuditIT {
 
@@ -36,7 +36,7 @@ class ShardAuditIT {
         for (String voter : List.of("voter-2", "voter-3")) {
             Path ledger = data.resolve(voter).resolve("sides/east");
             FileSystemUtils.deleteRecursively(ledger);
-            Files.createFile(ledger); // so that it cannot begin that ledger anew
+            Files.createFile(ledger); // prevents the voter from recreating that ledger
         }
 
         CommandRun audit = CommandRun.of(out ->
@@ -49,7 +49,7 @@ class ShardAuditIT {
         assertThat(audit.exit()).as(audit.text()).isEqualTo(AuditCommand.NOT_MADE);
     }
 
-    /** Only the wait that is in vain is cut short, so a slow machine costs no other shard its audit. */
+    /** Shortens only the wait that must time out, so the other shards are still audited on a slow machine. */
     private static Duration patience(String shard) {
         return shard.equals("east") ? Duration.ofSeconds(3) : CertainLedger.PATIENCE;
     }

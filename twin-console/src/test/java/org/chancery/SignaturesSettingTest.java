@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
-/** With what the log signs, as an operator writes it. */
+/** Tests the settings that select the log's signature algorithms. */
 class SignaturesSettingTest {
 
     private static Signing signing(Map<String, String> settings) {
@@ -48,7 +48,7 @@ class SignaturesSettingTest {
                 .isInstanceOf(BindException.class);
     }
 
-    /** The key is made with the setting, and stays the node's. */
+    /** The key is created when the setting is enabled, and the node keeps it. */
     @Test
     void recordsAreSignedIfItSaysSo(@TempDir Path folder) throws Exception {
         assertThat(recordKey(folder, Map.of())).isEmpty();

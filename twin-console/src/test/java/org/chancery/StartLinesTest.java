@@ -21,7 +21,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.mock.env.MockEnvironment;
 
-/** What an operator can mend is said in one line that names the file or the setting, never as a stack trace. */
+/** A problem the operator can fix is reported in one line naming the file or setting, never as a stack trace. */
 class StartLinesTest {
 
     private static final String ACCOUNT = """

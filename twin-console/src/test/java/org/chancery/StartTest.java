@@ -110,7 +110,7 @@ class StartTest {
                         assertThat(StartFailure.line(refused).orElseThrow()).contains(file.toString(), "not signed"));
     }
 
-    /** By the command; of those who have a key, a and b are officers. */
+    /** Signs the calendar with the keys command. Of the key holders, only a and b are officers. */
     private void sign(Path calendar, String... names) throws Exception {
         Function<String, String> key = name -> LogKeys.officer(new LogKeys.Officer(name, data.resolve(name + ".p12")));
         Files.write(data.resolve("officers.vkey"), List.of(key.apply("a"), key.apply("b")));

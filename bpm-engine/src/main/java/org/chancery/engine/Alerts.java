@@ -5,21 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the city's rules have found, and what operators did about it (ADR 0052). Each step is a record that names who
- * took it. Whoever {@linkplain ControlRoom#mayWatch may watch} reads, city operators act. A reason is public for ever,
- * like {@linkplain Seals#propose the ground of a deviation}, and as long. An alert that nobody acknowledges is escalated
- * once: after 5 minutes, 15 minutes, an hour or four, by its priority.
+ * Manages alerts raised by the city's rules and the operators' responses (ADR 0052). Each step is a ledger record that
+ * identifies its actor. Users with {@linkplain ControlRoom#mayWatch read access} can query alerts; city operators can
+ * change them.
+ *
+ * <p>A reason is permanently public and has the same length limit as
+ * {@linkplain Seals#propose the reason for a deviation}. An unacknowledged alert is escalated once, after 5 minutes, 15
+ * minutes, 1 hour or 4 hours, depending on its priority.
  */
 public interface Alerts {
 
-    /** An alert names no more of its members. */
+    /** Maximum number of members listed in an alert. */
     int MOST_MEMBERS = 100;
 
-    /** Of its subject, and of each member. */
+    /** Maximum length of a subject or member id. */
     int LONGEST_ID = 512;
 
     /**
-     * Those that stood at a moment, as they stood then, the most urgent first.
+     * Returns the alerts active at a given time, in their state at that time, most urgent first.
      *
      * @param moment empty for now
      */
@@ -27,17 +30,21 @@ public interface Alerts {
 
     Alert alert(Actor actor, String id);
 
-    /** Everything that happened to one, oldest first. */
+    /** Returns an alert's full history, oldest first. */
     List<Step> steps(Actor actor, String id);
 
     /**
-     * The standing alerts that ask for this person, the most urgent first; none for others than city operators. One that is
-     * escalated calls every other operator until any acknowledges it; one that is assigned calls its assignee until they
-     * do. One that is silenced calls nobody.
+     * Returns the active alerts that need this user's attention, most urgent first; empty unless the user is a city
+     * operator. An escalated alert pages every other operator until one acknowledges it. An assigned alert pages its
+     * assignee until they acknowledge it. Silenced alerts are omitted.
      */
     List<Call> calls(Actor actor);
 
-    /** Somebody has seen it: it escalates no further by itself. @param reason may be empty */
+    /**
+     * Acknowledges an alert, which stops automatic escalation.
+     *
+     * @param reason may be empty
+     */
     @Changes
     void acknowledge(Actor operator, String id, String reason);
 
@@ -45,47 +52,58 @@ public interface Alerts {
     @Changes
     void assign(Actor operator, String id, String person, String reason);
 
-    /** It becomes more urgent by one, and waits to be acknowledged anew. @param reason names no person */
+    /**
+     * Raises the alert's priority by one level and requires a new acknowledgement.
+     *
+     * @param reason must not identify a person
+     */
     @Changes
     void escalate(Actor operator, String id, String reason);
 
-    /** Until then, a week at most, it neither escalates nor opens a case, also if it clears and comes again. */
+    /**
+     * Silences an alert for up to a week. While silenced it neither escalates nor opens a case, even if it clears and
+     * is raised again.
+     */
     @Changes
     void silence(Actor operator, String id, Instant until, String reason);
 
     /**
-     * Opens a case for an alert that has none, or that has outlived its last, with its place and evidence. While a case of
-     * the same service about the same thing is open, the alert joins that one.
+     * Opens a case, with the alert's location and evidence, for an alert that has no case or whose last case has ended.
+     * If a case of the same service and subject is open, the alert is linked to it instead.
      *
-     * @param reason the twin needs none
-     * @return the record's id; the alert names the case
-     * @throws EngineException.AlreadyDone if it has one; for the twin, until {@link Alert#nextCase}
+     * @param reason optional for the twin
+     * @return the record id; the case number is available from the alert
+     * @throws EngineException.AlreadyDone if the alert has a case; for the twin, until {@link Alert#nextCase}
      */
     @Changes
     String openCase(Actor operator, String id, String reason);
 
     /**
-     * For {@link ControlRoom#TWIN} alone.
+     * Raises an alert. Restricted to {@link ControlRoom#TWIN}.
      *
-     * @return the alert's id
-     * @throws EngineException.AlreadyDone if one of this rule and subject stands
+     * @return the alert id
+     * @throws EngineException.AlreadyDone if an alert with this rule and subject is active
      */
     @Changes
     String raise(Actor twin, Breach breach);
 
-    /** For the twin alone: these devices are in breach too. */
+    /** Adds further devices that are in breach. Restricted to the twin. */
     @Changes
     void join(Actor twin, String id, List<String> members);
 
-    /** For the twin alone. @param recovered whether readings show that it is over; otherwise there are none to tell */
+    /**
+     * Clears an alert. Restricted to the twin.
+     *
+     * @param recovered true if readings show recovery, false if readings are missing
+     */
     @Changes
     void clear(Actor twin, String id, boolean recovered);
 
     /**
-     * What becomes an {@link Alert}.
+     * The data from which an {@link Alert} is created.
      *
-     * @param service of which its case would be
-     * @param caseSubject what that would be about
+     * @param service the service for a case opened from the alert
+     * @param caseSubject the subject of that case
      */
     record Breach(
             String rule,
@@ -106,16 +124,17 @@ public interface Alerts {
     }
 
     /**
-     * @param rule a code such as {@code congestion}; its words are the text {@code alert.rule.CODE}
-     * @param subject the entity that it is about
-     * @param members the devices whose breaches are grouped in it
-     * @param priority 1 is the most urgent, 4 the least
-     * @param escalations how often it was escalated
-     * @param value what was measured, beside its {@code threshold}
-     * @param evidence SHA-256, in base64url, of what the twin keeps under it on the shelf {@code evidence}
-     * @param caseNumber of its last case
-     * @param nextCase if it stands and that case has ended, from when the twin may open another: 15 minutes after the
-     *     first, twice as long after each further one, four hours at most. An operator need not wait.
+     * @param rule a code such as {@code congestion}; its message key is {@code alert.rule.CODE}
+     * @param subject the affected entity
+     * @param members the devices whose breaches are grouped in the alert
+     * @param priority 1 (most urgent) to 4
+     * @param escalations the number of escalations
+     * @param value the measured value that was compared with {@code threshold}
+     * @param evidence SHA-256 (base64url) of the content in the twin's {@code evidence} store
+     * @param caseNumber the number of its latest case
+     * @param nextCase if the alert is active and that case has ended, the earliest time at which the twin may open
+     *     another. The delay starts at 15 minutes and doubles with each case, up to four hours. Operators need not
+     *     wait.
      */
     record Alert(
             String id,
@@ -134,9 +153,12 @@ public interface Alerts {
             Optional<String> caseNumber,
             Optional<Instant> nextCase) {}
 
-    /** @param what a transition such as {@code alert-raised}, whose words are the text {@code act.WHAT} @param by a person's id, or the twin's */
+    /**
+     * @param what a transition such as {@code alert-raised}; its message key is {@code act.TRANSITION}
+     * @param by a person id, or the twin's id
+     */
     record Step(String what, Instant at, String by, String reason) {}
 
-    /** @param why the escalation or assignment that calls */
+    /** @param why the escalation or assignment that requires attention */
     record Call(String alert, Step why) {}
 }

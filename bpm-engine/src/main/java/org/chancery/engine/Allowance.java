@@ -1,19 +1,19 @@
 package org.chancery.engine;
 
 /**
- * How much one person may add to the papers of a shard, whose every voter keeps it for good.
+ * Limits how much one user may add to a shard's documents, since every voter stores them permanently.
  *
- * @param bytesPerYear of the documents that an applicant has handed in within 365 days, over all their cases, withdrawn
- *     ones included
- * @param draftsPerHour saves of drafts; one counts once for each 4 KiB begun
- * @param commentsPerHour comments and changes of an internal status
+ * @param bytesPerYear total size of an applicant's uploads in 365 days across all their cases, including withdrawn
+ *     documents
+ * @param draftsPerHour draft saves; a save counts once per 4 KiB, rounded up
+ * @param commentsPerHour comments and internal status changes
  */
 public record Allowance(long bytesPerYear, int draftsPerHour, int commentsPerHour) {
 
-    /** A browser saves 240 times an hour at most, and whenever the focus leaves the form. */
+    /** The default quota. A browser autosaves up to 240 times an hour, and whenever the form loses focus. */
     public static final Allowance USUAL = new Allowance(250L * 1024 * 1024, 600, 120);
 
-    /** @throws IllegalArgumentException if it allows nothing */
+    /** @throws IllegalArgumentException if a limit is below 1 */
     public Allowance {
         if (bytesPerYear < 1 || draftsPerHour < 1 || commentsPerHour < 1) {
             throw new IllegalArgumentException("the quota must allow at least 1 byte, draft and comment");

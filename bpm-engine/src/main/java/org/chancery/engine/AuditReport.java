@@ -3,26 +3,27 @@ package org.chancery.engine;
 import java.util.List;
 
 /**
- * The outcome of rebuilding the state from the ledger and comparing it with a database. Both are taken at the leaves
- * that the database says it holds.
+ * The result of rebuilding the state from the ledger and comparing it with a database. Both sides use the leaves that
+ * the database reports as applied.
  *
- * @param head one more than the last leaf that the database holds: the ledger size the comparison speaks for
- * @param behind leaves of the ledger that the database has yet to replay, as after a crash: not a difference
+ * @param head the last applied leaf index plus one: the ledger size that the comparison covers
+ * @param behind leaves the database has yet to replay, e.g. after a crash; not counted as a difference
  * @param tables gated tables compared
  * @param rows rows compared
- * @param differences every difference found; empty means that engine and ledger agree
- * @param erasedFields personal fields that are unreadable because their person's key was erased: not a difference
+ * @param differences all differences found; empty if database and ledger match
+ * @param erasedFields personal fields that are unreadable because their subject key was erased; not counted as a
+ *     difference
  */
 public record AuditReport(
         long head, long behind, int tables, long rows, List<Difference> differences, long erasedFields) {
 
     /**
-     * One cell that differs. A row that stands on one side only is reported once, with column {@code *}; a table or
-     * column that does, or cannot be read, once with key {@code *}.
+     * A cell that differs. A row that exists on only one side is reported once, with column {@code *}. A table or
+     * column that exists on only one side or is unreadable is reported once, with key {@code *}.
      *
      * @param key primary key, columns joined by {@code /}
-     * @param ledgerValue value according to the ledger, as text; {@code (no row)} if it has none
-     * @param liveValue value in the live database, likewise
+     * @param ledgerValue the ledger's value as text, or {@code (no row)}
+     * @param liveValue the live database's value, in the same format
      */
     public record Difference(String table, String key, String column, String ledgerValue, String liveValue) {}
 

@@ -1,27 +1,27 @@
 package org.chancery.engine;
 
-/** Whether the engine accepts writes. */
+/** Indicates whether the engine accepts writes. */
 public enum Availability {
-    /** It leads, its state equals the ledger's, a quorum answers. */
+    /** This node is the leader, its state matches the ledger and a quorum is reachable. */
     OPEN,
     /**
-     * As open, but no majority answers for the keys of persons: cases go on, an application of somebody new fails and
+     * Open, but the subject key store has no quorum. Existing cases continue; an application by a new person fails and
      * changes nothing.
      */
     NO_PERSON_KEYS,
-    /** Another node leads; this one holds what that one has committed and hands on to it what is written. */
+    /** Another node is the leader. This node replicates its commits and forwards writes to it. */
     STANDBY,
-    /** It replays what its database has not got, or waits for an unsettled record; writes wait a little, then fail. */
+    /** The node is replaying missing records or waiting for an in-doubt one. Writes wait briefly, then fail. */
     CATCHING_UP,
-    /** Its disk is nearly full, and no other node leads: writes fail and change nothing, what is there can be read. */
+    /** The disk is nearly full and no other node is leader. Writes fail and change nothing; reads work. */
     DISK_FULL,
-    /** Its database does not answer: reads fail too, and what is written goes to another node or fails. */
+    /** The database is unreachable. Reads fail, and writes are forwarded to another node or fail. */
     NO_DATABASE,
-    /** No majority of voters answers; writes fail and change nothing. */
+    /** No majority of voters is reachable. Writes fail and change nothing. */
     NO_QUORUM,
     /**
-     * Replay stopped for good: database and ledger diverge, or a leaf cannot be read here. Nothing is written and what
-     * is read may be old, until whoever runs the node has mended it; the node's log says how.
+     * Replay has stopped because database and ledger diverge or a leaf is unreadable. Writes fail and reads may be
+     * stale until an operator repairs the node; the node's log has instructions.
      */
     DIVERGED
 }

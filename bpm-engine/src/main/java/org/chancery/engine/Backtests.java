@@ -6,50 +6,52 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds changed files against cases of the past: each case is played again from its records, once under the version in
- * force and once under the files. What people, workers and works answered is taken from the record, with the time that it
- * took; gateways, decisions, mappings, timers and the legal clock are evaluated anew. A case counts only if playing it
- * under its own version gives what its records tell (ADR 0045).
+ * Tests changed model files against past cases. Each case is simulated from its records twice: under the active version
+ * and under the changed files. Results and durations of user tasks, external workers and service task handlers come
+ * from the records; gateways, decisions, mappings, timers and the legal clock are re-evaluated. A case counts only if
+ * simulating it under its own version reproduces its records (ADR 0045).
  *
- * <p>Nothing is written. A run lives in the memory of the node that was asked, and reads all shards that run there. For
- * analysts, administrators and auditors; all others get {@link EngineException.NotPermitted}. For any thread.
+ * <p>Nothing is persisted. A run is held in memory on the node that received the request and reads all shards running
+ * there. Restricted to analysts, administrators and auditors; others get {@link EngineException.NotPermitted}.
+ * Thread-safe.
  */
 public interface Backtests {
 
     int MOST_CASES = 10_000;
 
     /**
-     * Begins a run, and returns at once.
+     * Starts a run and returns immediately.
      *
-     * @return its id
-     * @throws EngineException.NotPermitted if no version of the service is in force, the files cannot be read, or two
-     *     runs are under way at this node
+     * @return the run id
+     * @throws EngineException.NotPermitted if the service has no active version, the files are unreadable, or two runs
+     *     are already in progress on this node
      */
     String start(Actor actor, Order order);
 
-    /** Stops a run after the case in hand. For whoever started it, and administrators. */
+    /** Cancels a run after the current case. Restricted to the user who started it and administrators. */
     void cancel(Actor actor, String run);
 
-    /** @throws EngineException.NotFound also if it is not among the last eight of this node */
+    /** @throws EngineException.NotFound if the run is not among this node's last eight */
     Run run(Actor actor, String run);
 
-    /** The newest run of just these files against the version that is in force, in whatever state. */
+    /** Returns the latest run of exactly these files against the active version, in any state. */
     Optional<Run> last(Actor actor, ModelFiles files);
 
-    /** The last backtest of just these files that ran to its end at this node, against the version that is in force. */
+    /** Returns the summary of this node's last finished run of exactly these files against the active version. */
     Optional<Summary> finished(Actor actor, ModelFiles files);
 
     /**
-     * The cases of a finished run that are not the same, the newest first. Those in which the files read a withheld fact
-     * are listed only for whoever may see every case: a condition of the analyst's choice would tell that fact.
+     * Returns the changed and undecided cases of a finished run, newest first. Cases in which the files read a withheld
+     * fact are listed only for users who may see every case, because an analyst could craft a condition that leaks the
+     * fact.
      */
     List<Case> cases(Actor actor, String run);
 
     /**
-     * @param service key of the process
-     * @param since cases that were filed before this are left out
-     * @param most how many of the newest are tried, 1 to {@link #MOST_CASES}
-     * @param open whether cases that have not ended are tried too, as far as they have come
+     * @param service the process key
+     * @param since cases submitted earlier are excluded
+     * @param most the number of most recent cases to simulate, 1 to {@link #MOST_CASES}
+     * @param open whether to include open cases, up to their current state
      */
     record Order(String service, ModelFiles files, Instant since, int most, boolean open) {
 
@@ -70,9 +72,9 @@ public interface Backtests {
 
     /**
      * @param by person id
-     * @param against the version with which the files are compared
-     * @param done how many cases were tried so far, of {@code total}
-     * @param result once it is finished
+     * @param against the version that the files are compared with
+     * @param done cases simulated so far, out of {@code total}
+     * @param result present once the run has finished
      */
     record Run(
             String id,
@@ -85,11 +87,11 @@ public interface Backtests {
             Optional<Result> result) {}
 
     /**
-     * @param outcomes of the changed cases that have ended, those with another status, end event or output of a decision
-     * @param median change of the time from filing to end, among the cases in which it changes
-     * @param kinds the most frequent first, as are {@code doubts} and {@code assumed}
-     * @param concealed how many cases only whoever may see every case finds in the list
-     * @param shardsLeftOut names of those that did not run at this node
+     * @param outcomes the number of changed, ended cases with a different status, end event or decision output
+     * @param median the median change in total duration, among cases whose duration changes
+     * @param kinds most frequent first, like the other counts
+     * @param concealed the number of cases listed only for users who may see every case
+     * @param shardsLeftOut names of the shards that were not running on this node
      */
     record Result(
             Summary summary,
@@ -102,31 +104,32 @@ public interface Backtests {
             List<String> shardsLeftOut) {}
 
     /**
-     * @param cases how many were tried
-     * @param changed for how many something differs, the better and the worse among them
-     * @param better how many applicants would have fared better, and {@code worse}
-     * @param undecided of how many it cannot be told; these are not among the changed
+     * @param cases the number of cases simulated
+     * @param changed cases with any difference, including better and worse ones
+     * @param better cases with a better outcome for the applicant; likewise {@code worse}
+     * @param undecided cases whose outcome cannot be determined; not counted as changed
      */
     record Summary(int cases, int changed, int better, int worse, int undecided) {}
 
     record Count<T>(T of, int cases) {}
 
     /**
-     * An applicant fares better who is granted more of what was applied for (all, rather than a part; a part, rather than
-     * nothing), or who gets the same status and the same last outputs of all decisions sooner. Worse is the reverse.
+     * The effect on the applicant. An outcome is better if more of the application is granted (all rather than part,
+     * part rather than nothing), or if the same status and final decision outputs are reached sooner. Worse is the
+     * reverse.
      */
     enum Verdict {
         SAME,
         BETTER,
         WORSE,
-        /** Something differs that is neither, or the case is still open. */
+        /** The case differs, but is neither better nor worse or is still open. */
         CHANGED,
         UNDECIDED
     }
 
     /**
-     * @param open whether it has not ended, and is compared as it would stand now
-     * @param differences twenty at most; of an undecided case, those that were certain before the doubt arose
+     * @param open whether the case is still open and is compared as of now
+     * @param differences at most twenty; for an undecided case, those established before the uncertainty arose
      */
     record Case(
             String number,
@@ -136,72 +139,72 @@ public interface Backtests {
             List<Difference> differences,
             Optional<Doubt> doubt) {}
 
-    /** Before and after as its kind says; empty if there is no such value. */
+    /** A change with its old and new values. Their meaning depends on the kind; a missing value is empty. */
     record Difference(Change change, String before, String after) {}
 
-    /** @param subject as its kind says */
+    /** @param subject meaning depends on the kind */
     record Change(Kind kind, String subject) {}
 
     enum Kind {
-        /** No subject; names of {@link Cases.Status}. */
+        /** No subject. Values: {@link Cases.Status} names. */
         STATUS,
-        /** An end event's id; how often it was reached. */
+        /** Subject: an end event id. Values: times reached. */
         END,
-        /** {@code DECISION/OUTPUT}; its values in turn. */
+        /** Subject: {@code DECISION/OUTPUT}. Values: its results, in order. */
         DECISION,
-        /** As {@link #DECISION}, of an output that is no public fact; no values. */
+        /** Like {@link #DECISION}, for an output that is not public. No values. */
         WITHHELD_DECISION,
-        /** The id of a flow from a gateway that chooses; how often it was taken. */
+        /** Subject: the id of a flow from a branching gateway. Values: times taken. */
         BRANCH,
-        /** The id of an activity or event; how often it was completed. */
+        /** Subject: an activity or event id. Values: times completed. */
         STEP,
-        /** A timer's id; how often it ran out. */
+        /** Subject: a timer id. Values: times fired. */
         TIMER,
-        /** {@code promised} or {@code statutory}; the dates, ISO 8601, one for each time that the clock was started. */
+        /** Subject: {@code promised} or {@code statutory}. Values: one ISO 8601 date per clock start. */
         DEADLINE,
-        /** {@code promised} or {@code statutory}; {@code kept} or {@code missed}. */
+        /** Subject: {@code promised} or {@code statutory}. Values: {@code kept} or {@code missed}. */
         LATE,
-        /** No subject; from filing to end, ISO 8601. */
+        /** No subject. Values: the ISO 8601 duration from submission to end. */
         DURATION
     }
 
     /**
-     * Why a case is undecided.
+     * The reason a case is undecided.
      *
-     * @param element where; empty if it concerns the whole case
-     * @param fact name of the value that is not known; empty if it is about none
+     * @param element the affected element; empty for the whole case
+     * @param fact the name of the unknown value; empty if not applicable
      */
     record Doubt(Reason reason, String element, String fact) {}
 
     enum Reason {
-        /** Its way depends on a value that nobody gave. */
+        /** The path depends on a value that was never supplied. */
         UNKNOWN_FACT,
-        /** A work would run that it never had, or under other circumstances, and may decide anything. */
+        /** A handler would run that never ran in this case, or ran in another context, so its result is unknown. */
         UNKNOWN_WORK,
-        /** It would wait for an answer or a message longer than it did, when none had come. */
+        /** The case would wait longer than it did for a response or message that had not arrived. */
         NOT_ANSWERED,
-        /** A step that no case had, and that has no target. */
+        /** A step has no target duration and occurs in no past case. */
         NO_DURATION,
-        /** An element, or an expression, that backtests do not interpret. */
+        /** An element or expression is not supported by backtests. */
         NOT_INTERPRETED,
-        /** The engine would get stuck: no way out of a gateway, two rows of a unique table, a loop without end. */
+        /** Execution would be stuck: no matching gateway flow, two hits in a unique table, or an infinite loop. */
         STUCK,
-        /** Its clock was paused or extended when none would have run, or its days cannot be counted. */
+        /** The clock was paused or extended when it would not be running, or its days cannot be counted. */
         CLOCK,
-        /** Somebody changed its course or its values by hand. */
+        /** The case's execution state or variables were modified manually. */
         BY_HAND,
-        /** It was migrated, and neither version alone gives its way. */
+        /** The case was migrated, and neither version alone reproduces its path. */
         MIGRATED,
-        /** Under its own version it does not come out as its records tell. */
+        /** Simulating the case under its own version does not reproduce its records. */
         NOT_REPRODUCED,
-        /** It has not ended, and so far nothing differs. */
+        /** The case is still open and has no differences so far. */
         OPEN
     }
 
     /**
-     * How long a step is taken to last in cases that never had it. What would have been answered there is unknown.
+     * The assumed duration of a step in cases that never executed it. The step's outputs are unknown.
      *
-     * @param typical whether it is the median of the tried cases that had it; otherwise its target
+     * @param typical true for the median of the simulated cases that executed it, false for its target duration
      */
     record Assumption(String element, Duration takes, boolean typical) {}
 }

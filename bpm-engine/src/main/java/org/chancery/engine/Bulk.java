@@ -19,13 +19,13 @@ import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.Inboxes.Sort;
 
 /**
- * The same act on many tasks. Its dry run {@linkplain #rehearse rehearses} each move and changes nothing; {@link #proceed}
- * then does exactly the moves that passed, each as an act of its own with its own record, so that one refusal holds up no
- * other task. Whoever stops calling has stopped it. For one thread at a time.
+ * Applies one action to many tasks. The dry run {@linkplain #rehearse validates} each move without changing anything.
+ * {@link #proceed} then executes the moves that passed, each as a separate command with its own record, so one
+ * rejection does not block other tasks. To cancel, stop calling. Not thread-safe.
  */
 public final class Bulk {
 
-    /** What is done to each task. */
+    /** The action applied to each task. */
     public enum Act {
         CLAIM,
         RELEASE,
@@ -33,8 +33,9 @@ public final class Bulk {
     }
 
     /**
-     * @param to person id of the new holder for {@link Act#REASSIGN}, else empty
-     * @param all whether all that match the filter are meant, except {@code tasks}; or else only those of them
+     * @param to person id of the new assignee for {@link Act#REASSIGN}, otherwise empty
+     * @param all true to select all tasks matching the filter except {@code tasks}; false to select only the matching
+     *     ones in {@code tasks}
      */
     public record Request(Act act, String to, Filter filter, boolean all, Set<String> tasks) {
         public Request {
@@ -45,7 +46,7 @@ public final class Bulk {
         }
     }
 
-    /** A task that was left as it is, and why. */
+    /** A task that was left unchanged, with the error. */
     public record Refused(Tasks.Task task, EngineException why) {}
 
     private record Step(Tasks.Task task, Move move) {}
@@ -63,7 +64,7 @@ public final class Bulk {
         this.actor = actor;
     }
 
-    /** The whole dry run: what would be done, and what refused and why, if nobody else acts in between. */
+    /** Performs the whole dry run. Its result holds unless another user changes the tasks in the meantime. */
     public static Bulk dryRun(Inboxes inboxes, Actor actor, Request request) {
         Bulk bulk = of(inboxes, actor, request);
         while (bulk.unrehearsed() > 0) {
@@ -72,7 +73,7 @@ public final class Bulk {
         return bulk;
     }
 
-    /** Finds the tasks, for a caller who wants to show the dry run's progress or to stop it. */
+    /** Selects the tasks without validating them, so the caller can show dry run progress or cancel. */
     public static Bulk of(Inboxes inboxes, Actor actor, Request request) {
         Bulk bulk = new Bulk(inboxes, actor);
         inboxes.page(actor, request.filter(), Sort.URGENCY, 0, Integer.MAX_VALUE).rows().stream()
@@ -102,19 +103,19 @@ public final class Bulk {
     }
 
     /**
-     * Asks the guards about the next move, if one is left.
+     * Validates the next move, if any.
      *
-     * @throws EngineException if this node cannot tell at present; the move stays the next one
+     * @throws EngineException if this node cannot validate it now; the move stays at the head of the queue
      */
     public void rehearse() {
         advance(unrehearsed, inboxes::rehearse, left);
     }
 
     /**
-     * Does the next move, if one is left. A refusal that concerns this task is noted.
+     * Executes the next move, if any. Task-specific rejections are collected instead of thrown.
      *
-     * @throws EngineException if nothing can be recorded at present, or the outcome is unknown; the move stays the next
-     *     one, and may be repeated
+     * @throws EngineException if writes are unavailable or the outcome is unknown; the move stays at the head of the
+     *     queue and may be retried
      */
     public void proceed() {
         advance(left, inboxes::move, done);
@@ -135,8 +136,9 @@ public final class Bulk {
     }
 
     /**
-     * The way back for what was done. These are new acts, which meet the same guards: what was completed or
-     * moved on since, or is no longer this person's to move, is refused. The ledger keeps both.
+     * Returns an operation that reverses the executed moves. These are new commands with the same checks: a task that
+     * has since been completed or reassigned, or that the user may no longer move, is rejected. The ledger retains both
+     * operations.
      */
     public Bulk undo() {
         Bulk back = new Bulk(inboxes, actor);
@@ -144,12 +146,12 @@ public final class Bulk {
         return back;
     }
 
-    /** Moves about which the dry run has still to ask. */
+    /** Returns the number of moves that the dry run has yet to validate. */
     public int unrehearsed() {
         return unrehearsed.size();
     }
 
-    /** Moves that are still to be made. */
+    /** Returns the number of moves still to be executed. */
     public int left() {
         return left.size();
     }
@@ -158,7 +160,7 @@ public final class Bulk {
         return done.size();
     }
 
-    /** Tasks that were as wanted already. */
+    /** Returns the number of tasks that were already in the requested state. */
     public int unchanged() {
         return unchanged;
     }
@@ -167,7 +169,7 @@ public final class Bulk {
         return List.copyOf(refused);
     }
 
-    /** All tasks that it is about. */
+    /** Returns the total number of selected tasks. */
     public int total() {
         return unrehearsed.size() + left.size() + done.size() + unchanged + refused.size();
     }

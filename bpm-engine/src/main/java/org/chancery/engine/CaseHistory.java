@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An ended case as its records tell it, without values and persons. A process that it called is one step of it.
+ * The history of an ended case, derived from its records, without values or people. A called process appears as one
+ * step.
  *
- * @param pseudonym as the records name it
- * @param shard whose ledger holds them
- * @param outcome the last status that they state
- * @param visits in the order of their beginnings
- * @param events in the ledger's order; their times never go back
- * @param flows ids of the sequence flows that it took
+ * @param pseudonym the case's identifier in the records
+ * @param shard the shard whose ledger holds the records
+ * @param outcome the last recorded status
+ * @param visits the activity instances, in start order
+ * @param events in ledger order; timestamps never decrease
+ * @param flows ids of the sequence flows taken
  */
 public record CaseHistory(
         String pseudonym,
@@ -26,26 +27,30 @@ public record CaseHistory(
         List<Event> events,
         Set<String> flows) {
 
-    /** Gateways are no steps. */
+    /** The type of a step. Gateways are not steps. */
     public enum Kind {
-        /** A person's. */
+        /** A user task. */
         TASK,
-        /** A task of the system, or a call of another process. */
+        /** An automated task or a call activity. */
         AUTOMATIC,
         SUBPROCESS,
         EVENT
     }
 
     /**
-     * @param name as the diagram has it; may be empty
-     * @param departments the groups to which a task is offered
+     * @param name the name in the diagram; may be empty
+     * @param departments the task's candidate groups
      */
     public record Step(String element, String name, Kind kind, List<String> departments, Optional<Duration> target) {}
 
     /**
-     * @param round 1 the first time that the case came here; instances of one activity are all of the first
-     * @param waiting the part of its duration in which it was a task that nobody held
-     * @param critical whether the case's end waited for it: its end set off a visit that is critical, or the case's end
+     * An activity instance.
+     *
+     * @param round 1 when the case first reaches the step; instances of a multi-instance activity all count as the
+     *     first
+     * @param waiting the time it spent as an unassigned task
+     * @param critical whether it is on the critical path: its end triggered a critical activity instance or the end of
+     *     the case
      */
     public record Visit(
             Step step,
@@ -58,10 +63,10 @@ public record CaseHistory(
             List<Ruling> rulings) {}
 
     /**
-     * A decision that was evaluated.
+     * A decision evaluation.
      *
-     * @param sha256 of its DMN file
-     * @param rules ids of the rows that were hit; none unless the record tells them to everybody
+     * @param sha256 hash of the DMN file
+     * @param rules ids of the matched rules; empty unless they are public in the record
      */
     public record Ruling(String decision, String sha256, List<String> rules) {}
 
@@ -71,10 +76,10 @@ public record CaseHistory(
      */
     public record Event(long entry, Instant at, Act act, int visit) {}
 
-    /** A visit that began and ended within one record and a second is only {@code COMPLETED}. */
+    /** An activity instance that starts and ends within one record and one second has only {@code COMPLETED}. */
     public enum Act {
         BEGUN,
-        /** Claimed by somebody, or assigned to them. */
+        /** Claimed by or assigned to a user. */
         CLAIMED,
         RELEASED,
         COMPLETED,

@@ -7,73 +7,77 @@ import java.util.Optional;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
 
-/** Cases: applications on their way through a service. */
+/** Starts and queries cases. A case is an application being processed by a service. */
 public interface Cases {
 
-    /** As many cases as one answer holds. */
+    /** Maximum number of cases in one response. */
     int MOST = 500;
 
     /**
-     * Files an application. Fields that the form marks personal are encrypted, each under the key of the person it
-     * is about, before the engine sees them.
+     * Submits an application. Fields that the form marks as personal are encrypted with their data subject's key before
+     * the process engine sees them.
      *
-     * <p><b>The scope of a key</b> is one applicant in one {@linkplain Shards shard}: there it never opens a second case.
-     * A call that is repeated unchanged reaches the same shard through any node, also if its jurisdiction has got a shard
-     * of its own since. A call that belongs to another shard, because its form names another jurisdiction or a new model
-     * reads that from another field, is held against the first only if this node's copy of the first one's shard has that
-     * case already. Otherwise it opens a case of its own: no shard waits for another to take an application (ADR 0028).
+     * <p><b>The scope of an idempotency key</b> is one applicant in one {@linkplain Shards shard}, where it never opens
+     * a second case. An identical retry reaches the same shard through any node, even if its jurisdiction has since
+     * been given its own shard. A call may be routed to another shard if its form has a different jurisdiction or a new
+     * model reads the jurisdiction from a different field. Such a call is checked against the first only if this node's
+     * replica of the first shard already has that case. Otherwise it opens a new case: a shard never waits for another
+     * to accept an application (ADR 0028).
      *
-     * @param idempotencyKey a repeated call with the same key and actor answers with the first call's case; best a random
-     *     UUID, since what was filed is known again by a hash under it
-     * @throws EngineException.AlreadyDone if that key filed something else before; details name the {@code case}
-     * @return the case's number
+     * @param idempotencyKey a retry with the same key and actor returns the original case; use a random UUID, because
+     *     it keys the hash that identifies the submitted data
+     * @throws EngineException.AlreadyDone if the key was used for different data; the details contain the {@code case}
+     * @return the case number
      */
     String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey);
 
-    /** Cases this person may see, newest first; {@code query} matches the number or the title, empty for all. */
+    /**
+     * Lists the cases visible to the user, newest first. {@code query} matches the number or title; an empty query
+     * matches all.
+     */
     List<Summary> list(Actor actor, String query, int offset, int limit);
 
-    /** One case with what this person may see of it. */
+    /** Returns a case, limited to what the user may see. */
     View view(Actor actor, String caseNumber);
 
     /**
-     * The case as it stood once one of its records was made, from the ledger alone. What this person may see of it, and
-     * who can still be read, is as it is now.
+     * Returns the case as of one of its records, rebuilt from the ledger alone. Current permissions and erasures apply.
      *
-     * @param leaf place of that record, as {@link #trail} names it
-     * @throws EngineException.NotFound if the case has no record there
+     * @param leaf index of the record, as returned by {@link #trail}
+     * @throws EngineException.NotFound if the case has no record at that index
      */
     View view(Actor actor, String caseNumber, long leaf);
 
-    /** Every transition of the case with its place in the ledger, oldest first. */
+    /** Returns every transition of the case with its ledger index, oldest first. */
     List<Step> trail(Actor actor, String caseNumber);
 
     /**
-     * The receipt of the record of one of the case's transitions. Of what the record commits to it shows what this
-     * person may see, personal fields included; the rest is withheld, its place proven.
+     * Returns the receipt for one of the case's records. It discloses the committed values that the user may see,
+     * including personal fields. The others are withheld, but their positions are proven.
      */
     Receipt receipt(Actor actor, String caseNumber, long leaf);
 
     /**
-     * Evaluates the decisions of one of the case's records again, in the order in which they were made. Nothing is written.
+     * Re-evaluates the decisions in one of the case's records, in their original order. Read-only.
      *
-     * @throws EngineException.NotFound if the case has no record there
+     * @throws EngineException.NotFound if the case has no record at that index
      */
     List<Rerun> rerun(Actor actor, String caseNumber, long leaf);
 
     /**
-     * The whole case to be handed to others: receipts of all its records with the values that its forms ask for and
-     * this person may see; personal fields and whatever else records withhold stay withheld, their places proven.
+     * Exports the case for third parties: the receipts of all its records, with the form values that the user may see.
+     * Personal fields and other withheld values are not disclosed, but their positions are proven.
      */
     CasePage page(Actor actor, String caseNumber);
 
     /**
-     * The receipt of the newest record that states the status of the case which a leaf is about, without values; empty
-     * if the leaf is about no case, or none of its records states one. Records name nobody, so anyone may ask.
+     * Returns the receipt, without values, of the latest status record of the case that a leaf belongs to. Empty if the
+     * leaf belongs to no case or the case has no status record. Needs no authorisation, because records do not identify
+     * people.
      */
     Optional<Receipt> latestStatus(long leaf);
 
-    /** What a case is to its public. */
+    /** The public status of a case. */
     enum Status {
         OPEN,
         SUPPLEMENT_ASKED,
@@ -84,8 +88,8 @@ public interface Cases {
     }
 
     /**
-     * @param promised when the authority promises an answer; the legal clock's answer
-     * @param statutory when the law demands one
+     * @param promised the deadline promised by the authority, according to the legal clock
+     * @param statutory the deadline required by law
      */
     record Summary(
             String number,
@@ -98,10 +102,10 @@ public interface Cases {
             Optional<Instant> statutory) {}
 
     /**
-     * @param tokens ids of the diagram elements where the case stands now
-     * @param passed ids of the elements and flows it has passed
-     * @param incidents element id to reason where it is stuck
-     * @param fields what was entered and decided, in form order
+     * @param tokens ids of the currently active diagram elements
+     * @param passed ids of the elements and flows already passed
+     * @param incidents failure reason by element id
+     * @param fields the entered and decided values, in form order
      */
     record View(
             Summary summary,
@@ -112,12 +116,12 @@ public interface Cases {
             List<Field> fields) {}
 
     /**
-     * One field of a case.
+     * A field of a case.
      *
-     * @param name key of the field; of a list of persons each entry is a field, {@code holders[0]}
+     * @param name the field key; each entry in a list of persons is a separate field, e.g. {@code holders[0]}
      * @param labels label by language tag
-     * @param value its value as text; empty if it is hidden or erased
-     * @param state whether it is shown, hidden from this person, or erased for ever
+     * @param value the value as text; empty if hidden or erased
+     * @param state whether it is shown, hidden from this user or permanently erased
      */
     record Field(String name, Map<String, String> labels, Optional<String> value, State state) {
         public enum State {
@@ -128,16 +132,16 @@ public interface Cases {
     }
 
     /**
-     * One transition.
+     * A transition in the audit trail.
      *
-     * @param leaf place in the ledger
+     * @param leaf ledger index
      * @param at when it was decided, UTC
      * @param transition 'started', 'completed', 'assigned', …
      * @param element diagram element id, empty if none
-     * @param elementName its name, empty if none
+     * @param elementName the element's name, empty if none
      * @param actor person id, empty for the engine itself
      * @param organisation organisation code, empty for the engine itself
-     * @param details typed facts: variable names, decision and rule rows hit, …
+     * @param details typed facts: variable names, the decision and its matched rules, …
      */
     record Step(
             long leaf,

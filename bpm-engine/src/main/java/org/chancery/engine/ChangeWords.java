@@ -8,7 +8,7 @@ import java.util.ResourceBundle;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says a change in one language. What comes from a model is put in as it is, and never read as a pattern. */
+/** Formats a model change in one language. Model text is inserted literally, never parsed as a pattern. */
 final class ChangeWords {
 
     private static final Pattern PLACE = Pattern.compile("\\{([a-zA-Z]+)}");
@@ -46,7 +46,7 @@ final class ChangeWords {
         return lines;
     }
 
-    /** @param line stands before the keys of the details that fill it */
+    /** @param line the key prefix of the details that fill the placeholders */
     private Optional<String> text(String key, String line) {
         return Optional.of(key)
                 .filter(texts::containsKey)

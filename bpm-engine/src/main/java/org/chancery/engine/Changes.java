@@ -7,12 +7,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method of the {@link Workplace} or the {@link Workbench} that changes something. In a cluster it is done once, by whoever leads, and what it
- * changed can be read at this node when it returns; all other methods are answered from this node's own state.
+ * Marks a state-changing method of a service in {@link Workplace} or {@link Workbench}. In a cluster the leader
+ * executes it exactly once, and its changes are readable on the calling node when it returns. All other methods are
+ * served from local state.
  *
- * <p>It commits one record, or none. It returns nothing, or that record's {@linkplain RecordId id}, which then names
- * what it made: the next leader can tell no more to somebody who lost the first answer. Its arguments travel as JSON, and
- * no other method of its face that changes something has its name.
+ * <p>The method commits at most one record. It returns nothing or that record's {@linkplain RecordId id}, which also
+ * identifies what it created, because the next leader can return nothing else if the first response is lost. Its
+ * arguments are serialised as JSON, and its name must be unique among the service's commands.
  */
 @Documented
 @Target(ElementType.METHOD)

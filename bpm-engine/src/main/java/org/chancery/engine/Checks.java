@@ -3,15 +3,15 @@ package org.chancery.engine;
 import java.util.List;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** What a deployment would say of files, without deploying them. For any thread. */
+/** Runs deployment validation on model files without deploying them. Thread-safe. */
 public interface Checks {
 
-    /** Writes nothing. For those who may read {@link Drafts}. */
+    /** Validates the files. Read-only; requires read access to {@link Drafts}. */
     Verdict of(Actor actor, ModelFiles files);
 
     /**
-     * @param errors each of them keeps the files from being put in force
-     * @param warnings are to be looked at, and keep nothing
+     * @param errors findings that block deployment
+     * @param warnings findings that need review but do not block deployment
      */
     record Verdict(List<Finding> errors, List<Finding> warnings) {}
 }

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How one transaction fared at this node's gate, for whoever measures.
+ * The outcome and latency of one transaction at this node's commit gate, for metrics.
  *
- * @param refusal code of the {@link EngineException} with which it was refused; empty if it was committed
- * @param whole from the call to commit until the change was visible, or refused
- * @param quorum of it, the time spent on waiting for the ledger's quorum; zero if it did not come to that
+ * @param refusal code of the {@link EngineException} that rejected it; empty if it was committed
+ * @param whole the time from the commit call until the change was visible or rejected
+ * @param quorum the part spent waiting for the ledger's quorum; zero if that stage was not reached
  */
 public record CommitTime(Optional<String> refusal, Duration whole, Duration quorum) {}

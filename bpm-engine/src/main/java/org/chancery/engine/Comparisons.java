@@ -5,47 +5,48 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What differs between two editions of a service. Every difference in meaning is told, and is cosmetic only if it is known
- * to be; how a file is spelt is no difference. For any thread.
+ * Compares two revisions of a service. Every semantic difference is reported, and is classed as cosmetic only if it is
+ * known to be. File formatting is ignored. Thread-safe.
  */
 public interface Comparisons {
 
     /**
-     * Writes nothing; the gravest first. Beyond 500 of one severity, a last one says how many more there are. For those who
-     * may read {@link Drafts}.
+     * Returns the changes, most severe first. After 500 changes of one severity, a final entry gives the number
+     * omitted. Read-only; requires read access to {@link Drafts}.
      */
     List<Change> between(Actor actor, ModelFiles before, ModelFiles after);
 
-    /** The gravest first. */
+    /** The impact of a change, most severe first. */
     enum Severity {
-        /** Cases that stand there could not be migrated as they are, or would never go on; or nobody can tell. */
+        /** Cases waiting there could not be migrated as they are or would be stuck, or the impact is unknown. */
         BREAKS_RUNNING_CASES,
         CHANGES_OUTCOMES,
-        /** Names, the drawing, scenarios: no case takes another course. Never the words of a form. */
+        /** Names, layout or scenarios: no case takes a different path. Form wording is never cosmetic. */
         COSMETIC
     }
 
     /**
-     * @param file its name in the later edition, if that has it
-     * @param element id of the element, rule or column, key of the field or text; empty for the file as a whole
-     * @param code key of its sentence in the message bundle
-     * @param details strings and whole numbers for that sentence; {@code KEY.en} is the English of {@code KEY}. In a table,
-     *     {@code decision} is its id, and {@code row} and {@code column} count from 1. {@code wasFile}, {@code wasElement},
-     *     {@code wasDecision}, {@code wasRow} and {@code wasColumn} say where it stood in the earlier edition.
+     * @param file the file name in the later revision, if it exists there
+     * @param element element, rule or column id, or field or text key; empty for the whole file
+     * @param code the message bundle key
+     * @param details string and integer message arguments; {@code KEY.en} is the English version of {@code KEY}. For a
+     *     table, {@code decision} is its id, and {@code row} and {@code column} start at 1. {@code wasFile},
+     *     {@code wasElement}, {@code wasDecision}, {@code wasRow} and {@code wasColumn} give the location in the
+     *     earlier revision.
      */
     record Change(String file, String element, Severity severity, String code, Map<String, Object> details) {
 
-        /** For how many it stands: one, unless it says how many more there are. */
+        /** Returns the number of changes this entry represents: 1, unless it summarises omitted changes. */
         public int count() {
             return code.equals("change.more") ? ((Number) details.get("count")).intValue() : 1;
         }
 
-        /** Plain text, in English or else in Chinese. */
+        /** Returns a plain-text description, in English for an English locale and otherwise in Chinese. */
         public String sentence(Locale locale) {
             return new ChangeWords(this, locale).sentence();
         }
 
-        /** What something new brings along, or a row held: one line for each setting or cell. Often none. */
+        /** Returns one line per setting of an added element or per cell of a row. Often empty. */
         public List<String> particulars(Locale locale) {
             return new ChangeWords(this, locale).particulars();
         }

@@ -3,34 +3,34 @@ package org.chancery.engine;
 import java.util.List;
 
 /**
- * What the second opinion holds of every case in a ledger, from its public records alone.
+ * The result of checking every case in a ledger for conformance, using only public records.
  *
- * @param entries of the ledger that were judged
- * @param cases that they are about
+ * @param entries the number of ledger entries checked
+ * @param cases the number of cases in those entries
  * @param ended cases that have ended
- * @param lawful cases of which every step so far is what the model allows, and all could be judged
- * @param remarks on the others, in the order in which the cases began, each in that of the log
+ * @param lawful cases in which every step so far could be checked and is allowed by the model
+ * @param remarks findings for the other cases, ordered by case start and then by ledger index
  */
 public record ConformanceReport(long entries, long cases, long ended, long lawful, List<Remark> remarks) {
 
-    /** How grave a remark is. */
+    /** The severity of a finding. */
     public enum Kind {
         /** The model does not allow what was recorded. */
         DEVIATION,
-        /** Public records do not suffice to judge it. */
+        /** The public records are not sufficient for a check. */
         NOT_JUDGED,
-        /** The case has neither ended nor a clock that runs, or its clock ran out unheard. */
+        /** The case is open without a running clock, or its deadline passed without a recorded escalation. */
         OMISSION,
-        /** Two persons recorded a deviation with its ground; it stays counted as one. */
+        /** Two people recorded a deviation with a reason. It still counts as a deviation. */
         RECORDED
     }
 
     /**
-     * One finding.
+     * A conformance finding.
      *
-     * @param caseName pseudonym of the case; empty if it concerns no single one
+     * @param caseName the case pseudonym; empty if not specific to one case
      * @param leaf index of the entry
-     * @param element of the model; may be empty
+     * @param element the model element; may be empty
      * @param words one sentence in the reader's language
      */
     public record Remark(Kind kind, String caseName, long leaf, String element, String words) {}
@@ -43,7 +43,7 @@ public record ConformanceReport(long entries, long cases, long ended, long lawfu
         return remarks.stream().filter(remark -> remark.kind() == kind).count();
     }
 
-    /** Share of lawful cases in parts per thousand, rounded down; 1,000 if there is no case. */
+    /** Returns the share of conformant cases per thousand, rounded down; 1,000 if there are no cases. */
     public long rate() {
         return cases == 0 ? 1_000 : lawful * 1_000 / cases;
     }

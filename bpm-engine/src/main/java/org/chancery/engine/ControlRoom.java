@@ -6,15 +6,15 @@ import java.util.stream.Stream;
 import org.chancery.engine.Actor.Role;
 
 /**
- * What the twin of the city and its operators have of the engine. It is the main shard's. Methods that {@linkplain
- * Changes change something} go to the leader, like the {@link Workplace}'s.
+ * The engine services used by the city twin and its operators. They belong to the main shard. As in {@link Workplace},
+ * {@linkplain Changes commands} are forwarded to the leader.
  */
 public record ControlRoom(Devices devices, Alerts alerts, Dispatch dispatch, Households households) {
 
-    /** The twin itself, as records name it. No account can be it. */
+    /** The actor that represents the twin in records. No account can assume this identity. */
     public static final Actor TWIN = new Actor("twin", "city", Set.of(Actor.Role.CITY_OPERATOR), Set.of("city-worker"));
 
-    /** @throws EngineException.NotPermitted for others than city operators, analysts, auditors and administrators */
+    /** @throws EngineException.NotPermitted unless the actor is a city operator, analyst, auditor or administrator */
     public static void mayWatch(Actor actor) {
         if (Stream.of(Role.CITY_OPERATOR, Role.ANALYST, Role.AUDITOR, Role.ADMINISTRATOR)
                 .noneMatch(actor::is)) {
@@ -22,7 +22,7 @@ public record ControlRoom(Devices devices, Alerts alerts, Dispatch dispatch, Hou
         }
     }
 
-    /** The same faces, each behind a front. */
+    /** Returns a copy with each service wrapped by the decorator. */
     public ControlRoom behind(Workplace.Front front) {
         return new ControlRoom(
                 front.of(Devices.class, devices),

@@ -9,38 +9,39 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * How the office counts days; the engine knows no calendar. A day is counted if the clock runs when the office closes.
- * Thread-safe. Each method throws {@link EngineException.NotPermitted} if it reaches a year without a calendar.
+ * The office's rules for counting days; the engine has no calendar of its own. A day counts if the clock is running at
+ * closing time. Thread-safe. Every method throws {@link EngineException.NotPermitted} if it reaches a year without a
+ * calendar.
  */
 public interface Counting {
 
     ZoneId zone();
 
-    /** When the office closes, and with it the last day of a period. */
+    /** Returns the office's closing time, at which the last day of a period ends. */
     LocalTime closing();
 
-    /** The end of a period that began at this moment. */
+    /** Returns the end of a period that started at the given time. */
     Instant end(Instant from, Limits.Days days, List<Deadlines.Pause> pauses);
 
-    /** How many of its days are still to be counted now. */
+    /** Returns the number of days remaining in the period. */
     int left(Instant from, Limits.Days days, List<Deadlines.Pause> pauses, Instant now);
 
-    /** The beginning of the last so many working days up to an end; not before {@code from}. */
+    /** Returns the start of the last {@code workingDays} working days up to the end; never before {@code from}. */
     Instant lastDays(Instant from, Instant end, int workingDays);
 
-    /** What the calendar says of the days after that of {@code from}, up to that of {@code end}. */
+    /** Returns the calendar data from the day after {@code from} to the day of {@code end}, inclusive. */
     Excerpt calendar(Instant from, Instant end);
 
-    /** The same of each whole year that has a calendar. */
+    /** Returns a full-year excerpt for each year that has a calendar. */
     SortedMap<Integer, Excerpt> years();
 
     /**
-     * All that a stranger needs of the calendar to count again.
+     * The calendar data that a third party needs to recalculate a deadline.
      *
-     * @param off days from Monday to Friday on which nobody works
+     * @param off non-working days from Monday to Friday
      * @param work Saturdays and Sundays that are working days
-     * @param years by year, the SHA-256 of its file in base64url
-     * @param provisional whether one of these is still to be confirmed
+     * @param years the SHA-256 (base64url) of each year's file
+     * @param provisional whether any of those years is not yet confirmed
      */
     record Excerpt(List<LocalDate> off, List<LocalDate> work, Map<Integer, String> years, boolean provisional) {}
 }

@@ -7,68 +7,70 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The legal clock of cases: limits, lawful pauses, and who is late. A service {@linkplain Work.Context#startClock starts}
- * it. While it is paused, a case's dates are those that hold if the pause lasts as long as it may.
+ * Manages the legal clock of cases: time limits, permitted pauses and overdue cases. A service
+ * {@linkplain Work.Context#startClock starts} the clock. While it is paused, the due dates assume that the pause runs
+ * to its maximum length.
  */
 public interface Deadlines {
 
-    /** A list is counted and paged, and a queue counted, up to so many. */
+    /** Upper limit for counting and paging a list, and for counting a queue. */
     int MOST = 1000;
 
     /**
-     * How a case stands in time, the same for all who may see it; empty if it has no deadline.
+     * Returns the case's deadline status, which is the same for all viewers; empty if it has no deadline.
      *
-     * @throws EngineException.NotFound if this person may not know of the case
+     * @throws EngineException.NotFound if the case is not visible to the user
      */
     Optional<Standing> standing(Actor actor, String caseNumber);
 
     /**
-     * What a case waits for; empty once it has ended.
+     * Returns what the case is waiting for; empty once it has ended.
      *
-     * @throws EngineException.NotFound if this person may not know of the case
+     * @throws EngineException.NotFound if the case is not visible to the user
      */
     Optional<Waiting> waiting(Actor actor, String caseNumber);
 
     /**
-     * Stops the clock until it is resumed, or the longest time of this ground is over. For clerks and supervisors of
-     * the office that answers for the case, unless it is their own.
+     * Pauses the clock until it is resumed or the maximum time for the reason elapses. Restricted to clerks and
+     * supervisors of the responsible office, except on their own cases.
      *
-     * @throws EngineException.NotPermitted if the service does not know the ground, it was used before, or the
-     *     statutory limit is over
-     * @throws EngineException.AlreadyDone if it is paused
+     * @throws EngineException.NotPermitted if the service does not allow the reason, the reason was already used, or
+     *     the statutory limit has expired
+     * @throws EngineException.AlreadyDone if the clock is already paused
      */
     @Changes
     void pause(Actor actor, String caseNumber, Limits.Ground ground);
 
     /**
-     * For those who may pause.
+     * Resumes the clock. Requires the same permission as pausing.
      *
-     * @throws EngineException.AlreadyDone if it runs
+     * @throws EngineException.AlreadyDone if the clock is running
      */
     @Changes
     void resume(Actor actor, String caseNumber);
 
     /**
-     * Adds to the statutory limit what the service allows, before it is over. For supervisors of that office.
+     * Extends an unexpired statutory limit by the days that the service allows. Restricted to supervisors of the
+     * responsible office.
      *
-     * @throws EngineException.AlreadyDone if it was extended before
+     * @throws EngineException.AlreadyDone if it was already extended
      */
     @Changes
     void extend(Actor actor, String caseNumber);
 
     /**
-     * Cases of a supervisor's jurisdictions in which their departments have or had a task, in the {@linkplain
-     * Watch#order order} of the list.
+     * Lists cases in the supervisor's jurisdictions in which their departments have or had a task, in the watchlist's
+     * {@linkplain Watch#order order}.
      *
-     * @throws EngineException.NotPermitted for all but supervisors
+     * @throws EngineException.NotPermitted unless the actor is a supervisor
      */
     Page list(Actor supervisor, Watch watch, int offset, int limit);
 
     enum State {
         ON_TIME,
-        /** The last promised days have begun. */
+        /** The warning period before the promised deadline has started. */
         AT_RISK,
-        /** The promised or the statutory limit is over. */
+        /** The promised or statutory limit has expired. */
         LATE,
         PAUSED,
         CLOSED,
@@ -81,17 +83,17 @@ public interface Deadlines {
         STATUTORY
     }
 
-    /** @param until when it ended; while it lasts, when it ends by itself */
+    /** @param until when the pause ended or, if it is still active, when it expires */
     record Pause(Limits.Ground ground, Instant from, Instant until) {}
 
     /**
-     * @param pastLaw whether the statutory limit is over, or was when the case was closed
-     * @param left of the promised limit, or once that is over of the statutory one; empty if none are left, or the case
-     *     has dates alone
-     * @param limits empty if the case has dates alone, which nothing moves
-     * @param pauses oldest first; of a paused case the last one lasts
-     * @param provisional whether the dates rest on a calendar that is still to be confirmed
-     * @param escalated when it was recorded for the supervisors that a limit is over
+     * @param pastLaw whether the statutory limit has expired, or had when the case was closed
+     * @param left days remaining in the promised limit or, after that expires, the statutory one; empty if none remain
+     *     or the case has only fixed dates
+     * @param limits empty if the case has only fixed dates
+     * @param pauses oldest first; if the case is paused, the last one is active
+     * @param provisional whether the dates depend on an unconfirmed calendar
+     * @param escalated when each expired limit was escalated to the supervisors
      */
     record Standing(
             State state,
@@ -108,21 +110,21 @@ public interface Deadlines {
             Powers powers) {}
 
     /**
-     * What whoever asked may do now.
+     * The actions currently available to the caller.
      *
-     * @param pause on which grounds
+     * @param pause the reasons for which they may pause the clock
      */
     record Powers(List<Limits.Ground> pause, boolean resume, boolean extend) {}
 
     /**
-     * The step that a case waits at; of several the one that is furthest from being done.
+     * The step at which a case is waiting. If there are several, the one furthest from completion.
      *
-     * @param element id in the diagram; empty if it is no step of a person or a worker
-     * @param group the department whose step it is; empty if it is none's
-     * @param ahead in a queue: tasks of this department and shard that nobody holds and that are more urgent
-     * @param others how many more tasks are open
-     * @param due of the task
-     * @param mine whether whoever asked is the case's applicant
+     * @param element diagram element id; empty unless it is a user task or an external task
+     * @param group the responsible department; empty if none
+     * @param ahead if queued, the number of more urgent unassigned tasks in this department and shard
+     * @param others the number of other open tasks
+     * @param due the task's due date
+     * @param mine whether the caller is the applicant
      */
     record Waiting(
             Reason reason,
@@ -136,26 +138,26 @@ public interface Deadlines {
             boolean mine) {
 
         public enum Reason {
-            /** A process operator has suspended the case; its clock runs on. */
+            /** A process operator has suspended the case. Its clock keeps running. */
             SUSPENDED,
-            /** A step that runs by itself has failed. */
+            /** An automated step has failed. */
             STUCK,
             APPLICANT,
             QUEUE,
-            /** A clerk holds the task. */
+            /** The task is assigned to a clerk. */
             IN_HAND,
-            /** A step that runs by itself, a worker outside, a message or a date. */
+            /** Waiting for an automated step, an external worker, a message or a timer. */
             SYSTEM
         }
     }
 
-    /** The lists of a supervisor. */
+    /** The case lists available to a supervisor. */
     enum Watch {
         AT_RISK,
         LATE,
         CLOSED_LATE;
 
-        /** What is due first comes first; of closed cases what was closed last. Then the oldest. */
+        /** Sorts by earliest due date or, for closed cases, most recently closed; then oldest first. */
         public Comparator<Watched> order() {
             Comparator<Watched> byTime = Comparator.comparing(Watched::since);
             return (this == CLOSED_LATE ? byTime.reversed() : byTime)
@@ -164,9 +166,9 @@ public interface Deadlines {
         }
     }
 
-    /** @param since the promised end; in the list of closed cases, when it was closed late */
+    /** @param since the promised deadline or, for a case closed late, its closing time */
     record Watched(Cases.Summary summary, Standing standing, Instant since) {}
 
-    /** @param total in the whole list, {@link #MOST} at most */
+    /** @param total size of the whole list, capped at {@link #MOST} */
     record Page(List<Watched> cases, int total) {}
 }

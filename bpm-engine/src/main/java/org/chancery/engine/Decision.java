@@ -5,12 +5,11 @@ import java.util.Map;
 import org.w3c.dom.Element;
 
 /**
- * One decision of a DMN file as people read it, whether or not the engine would take it. What the file leaves out is
- * empty.
+ * A decision in a DMN file, parsed for display even if the engine would reject it. Missing values are empty.
  *
- * @param hitPolicy as DMN writes it, {@code UNIQUE} by default; empty if the decision is no table
- * @param aggregation of the hit policy {@code COLLECT}, e.g. {@code SUM}
- * @param expression the text of a decision that is a literal expression
+ * @param hitPolicy the DMN hit policy, {@code UNIQUE} by default; empty if the decision is not a table
+ * @param aggregation the aggregator of the {@code COLLECT} hit policy, e.g. {@code SUM}
+ * @param expression the text of a literal expression decision
  */
 public record Decision(
         String id,
@@ -22,17 +21,17 @@ public record Decision(
         List<Rule> rules,
         String expression) {
 
-    /** In the file's order; none if it is not well-formed XML. No reference out of it is followed. */
+    /** Returns the decisions in file order, or none if the XML is malformed. Follows no external references. */
     public static List<Decision> in(String dmn) {
         return DecisionFile.read(dmn);
     }
 
-    /** Of a file that {@link ModelXml} has read. */
+    /** Returns the decisions in a file parsed by {@link ModelXml}. */
     public static List<Decision> in(Element root) {
         return DecisionFile.read(root);
     }
 
-    /** Of all {@code .dmn} files, in the order of their names. */
+    /** Returns the decisions in all {@code .dmn} files, ordered by file name. */
     public static List<Decision> in(ModelFiles files) {
         return files.ending(".dmn").values().stream()
                 .flatMap(dmn -> in(dmn).stream())
@@ -43,15 +42,18 @@ public record Decision(
         return !hitPolicy.isEmpty();
     }
 
-    /** @param texts the service's texts in one language, whose {@code decision.<id>} goes before the name */
+    /** @param texts the service's texts in one language; {@code decision.<id>} takes precedence over the name */
     public String title(Map<String, String> texts) {
         return texts.getOrDefault("decision." + id, name.isEmpty() ? id : name);
     }
 
-    /** @param expression what an input reads; the name of an output */
+    /** @param expression the input expression or the output name */
     public record Column(String id, String label, String expression, String type) {
 
-        /** The text {@code column.<expression>}, else {@code field.<expression>}, else the label or the expression. */
+        /**
+         * Returns the first available of the text {@code column.<expression>}, the text {@code field.<expression>}, the
+         * label and the expression.
+         */
         public String title(Map<String, String> texts) {
             return texts.getOrDefault(
                     "column." + expression,
@@ -60,12 +62,12 @@ public record Decision(
     }
 
     /**
-     * @param inputs its tests in FEEL, as written; a faulty table may have more or fewer than it has columns
-     * @param outputs its results in FEEL, likewise
+     * @param inputs the FEEL input entries as written; in an invalid table their number may not match the columns
+     * @param outputs the FEEL output entries, likewise
      */
     public record Rule(String id, String description, List<String> inputs, List<String> outputs) {
 
-        /** The text {@code rule.<id>}, else the description. */
+        /** Returns the text {@code rule.<id>}, falling back to the description. */
         public String words(Map<String, String> texts) {
             return texts.getOrDefault("rule." + id, description);
         }

@@ -10,12 +10,12 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
-/** Reads the {@link Decision}s of a file, in any version of DMN. */
+/** Parses each {@link Decision} in a file of any DMN version. */
 final class DecisionFile {
 
     private DecisionFile() {}
 
-    /** @return none if the file cannot be read, which its check tells */
+    /** @return an empty list if the file is unreadable; model validation reports that error */
     static List<Decision> read(String dmn) {
         try {
             return read(ModelXml.parse(dmn.getBytes(StandardCharsets.UTF_8)));

@@ -9,31 +9,33 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * Which devices may report, and with which keys. Each enrolment and each revocation is a record (ADR 0050). No key is
- * kept: every node derives it from one secret among the keys of persons. A gateway is enrolled like a device.
- * Administrators enrol, they and city operators revoke, and auditors too may look. Thread-safe; errors are {@link
- * EngineException}s.
+ * Manages the devices that may report readings, and their keys. Each enrolment and revocation is a ledger record (ADR
+ * 0050). Keys are not stored: every node derives them from one secret in the subject key store. A gateway is enrolled
+ * like a device.
+ *
+ * <p>Administrators can enrol, administrators and city operators can revoke, and auditors also have read access.
+ * Thread-safe; methods throw {@link EngineException}.
  */
 public interface Devices {
 
-    /** Most devices of one record. */
+    /** Maximum number of devices per record. */
     int MOST_AT_ONCE = 2_500;
 
-    /** What can stand in a topic of MQTT and between two spaces. */
+    /** Valid device ids, which are safe in MQTT topics and space-separated text. */
     Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9:._~-]{0,199}");
 
     /**
-     * @param gateway which may speak for it beside itself; empty if none
-     * @param keys how many it has had
-     * @param by who last enrolled or revoked it, and {@code at} when
+     * @param gateway the gateway that may also report for the device; empty if none
+     * @param keys the number of keys issued to it so far
+     * @param by the user who last enrolled or revoked it, at the time {@code at}
      */
     record Device(String id, String gateway, int keys, boolean revoked, String by, Instant at) {}
 
     /**
-     * What the twin checks a device's messages with.
+     * The credential that the twin uses to authenticate a device's messages.
      *
-     * @param key 64 hexadecimal digits; empty if it is revoked
-     * @param change counts all changes of devices
+     * @param key 64 hexadecimal digits; empty if revoked
+     * @param change sequence number across all device changes
      */
     record Credential(Device device, Optional<String> key, long change) {
 
@@ -44,11 +46,11 @@ public interface Devices {
     }
 
     /**
-     * Enrols any number of devices; those that were enrolled before get new keys, and their old ones end. If it fails
-     * half-way, call it again.
+     * Enrols any number of devices. Devices that are already enrolled get new keys, which invalidate the old ones. Safe
+     * to retry after a partial failure.
      *
-     * @param gateway one that is enrolled; empty for none
-     * @return their keys by id, which nobody is shown again
+     * @param gateway an enrolled gateway; empty for none
+     * @return the keys by device id; they cannot be retrieved again
      */
     default Map<String, String> issue(Actor actor, List<String> ids, String gateway) {
         Map<String, String> keys = new LinkedHashMap<>();
@@ -61,28 +63,31 @@ public interface Devices {
     }
 
     /**
-     * One record of {@link #issue}.
+     * Enrols one batch for {@link #issue}, as a single record.
      *
-     * @param ticket random; only its hash is kept, so whoever forgets it cannot ask for the keys again
+     * @param ticket a random token needed to fetch the keys; only its hash is stored
      */
     @Changes
     void enrol(Actor actor, String ticket, List<String> ids, String gateway);
 
-    /** By id, the keys in force that this person issued under the ticket. */
+    /** Returns the active keys that this user issued under the ticket, by device id. */
     Map<String, String> keys(Actor actor, String ticket);
 
-    /** Ends the keys of these devices; within a second or two the twin hangs up on them. */
+    /** Revokes the devices' keys. The twin disconnects them within a second or two. */
     @Changes
     void revoke(Actor actor, List<String> ids);
 
     Optional<Device> find(Actor actor, String id);
 
-    /** Those whose id contains a text in either case, in the order of their ids; at most 200. */
+    /** Returns up to 200 devices whose id contains the text, ignoring case, ordered by id. */
     List<Device> search(Actor actor, String text, int first, int count);
 
-    /** How many {@link #search} finds in all. */
+    /** Returns the total number of matches for {@link #search}. */
     long count(Actor actor, String text);
 
-    /** For {@link ControlRoom#TWIN} alone: the devices that were enrolled or revoked after a change; 0 for all. */
+    /**
+     * Returns the devices enrolled or revoked after the given change number, or all for 0. Restricted to
+     * {@link ControlRoom#TWIN}.
+     */
     List<Credential> credentials(Actor twin, long after);
 }

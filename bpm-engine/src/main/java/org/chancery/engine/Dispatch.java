@@ -7,55 +7,59 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The cases of the city: how the twin opens them, asks the decisions in force, and works for them. */
+/** Lets the twin open city cases, evaluate active decisions and execute external tasks. */
 public interface Dispatch {
 
-    /** Variable of every such case: the id of the entity that it is about. */
+    /** The variable of every city case that holds the id of its subject entity. */
     String SUBJECT = "subject";
 
-    /** A result of this name says in words what such a case is about, and becomes its title. */
+    /** The result that describes a city case's subject in words and becomes its title. */
     String PLACE = "place";
 
-    /** How the twin's topics begin. No worker outside gets them. */
+    /** Prefix of the twin's topics. External workers cannot fetch them. */
     String TOPICS = "twin-";
 
     /**
-     * Topic of the step that reads the twin, in any service. Its one {@code workerInputs} names the variable with an
-     * entity's id, its {@code workerResults} the attributes.
+     * Topic of the step that reads from the twin, in any service. Its single {@code workerInputs} entry is the variable
+     * that holds an entity id, and {@code workerResults} lists the attributes.
      */
     String READ = "twin-read";
 
     /**
-     * Evaluates the version of a decision that is in force. Nothing is written.
+     * Evaluates the active version of a decision. Read-only.
      *
-     * @throws EngineException.NotFound if none is
+     * @throws EngineException.NotFound if no version is active
      */
     Answer decide(String decision, Map<String, Object> inputs);
 
-    /** @param rows the outputs of each row that was hit, beside the ids of these {@code rules} */
+    /** @param rows the outputs of each matched rule, parallel to the ids in {@code rules} */
     record Answer(int version, String sha256, List<String> rules, List<Map<String, Object>> rows) {}
 
     /**
-     * Opens a case of a service that nobody applies for: its process has the {@code camunda:property} {@code
-     * exOfficio} = {@code true}, and no start form. Whoever opens it is no party to it, and may work on it.
+     * Opens a case without an applicant. The process must have the {@code camunda:property} {@code exOfficio} =
+     * {@code true} and no start form. The actor does not become a party to the case and may work on it.
      *
-     * @param actor the twin, or a city operator
-     * @param facts typed, small and of no person; {@link #SUBJECT} among them
-     * @param key with which the same call opens no second case
-     * @return the record's id; see {@link #caseOf}
+     * @param actor the twin or a city operator
+     * @param facts small, typed, non-personal values, including {@link #SUBJECT}
+     * @param key the idempotency key
+     * @return the record id; see {@link #caseOf}
      */
     @Changes
     String open(Actor actor, String service, Map<String, Object> facts, String key);
 
-    /** The number of the case that was opened with this key. */
+    /** Returns the number of the case opened with this idempotency key. */
     Optional<String> caseOf(Actor actor, String key);
 
-    /** Those that were open at a moment, as they stood then. @param moment empty for now */
+    /**
+     * Returns the cases open at a given time, in their state at that time.
+     *
+     * @param moment empty for now
+     */
     List<CityCase> cases(Actor actor, Optional<Instant> moment);
 
     /**
-     * @param tokens where it stands in the diagram of its definition
-     * @param due the earliest date that an open task has of its own; the case's limits have their supervisors
+     * @param tokens ids of the active diagram elements
+     * @param due the earliest task-level due date among its open tasks; case-level limits are monitored by supervisors
      */
     record CityCase(
             String number,
@@ -72,16 +76,16 @@ public interface Dispatch {
     }
 
     /**
-     * Takes external tasks of these topics for the twin, on the node that leads; nothing is written if there are none.
+     * Fetches and locks external tasks of these topics for the twin, on the leader. Writes nothing if there are none.
      *
-     * @param lock after that they are handed out again
+     * @param lock the time after which the tasks can be fetched again
      */
     List<Job> take(Set<String> topics, Duration lock, int most);
 
     /**
-     * @param id the same at each attempt, another at each visit of its element
-     * @param variables those that its element sees; of a case that somebody applied for, its {@code workerInputs}
-     * @param properties its element's {@code camunda:property}s
+     * @param id stable across retries, different for each activity instance
+     * @param variables the variables visible to the element; only its {@code workerInputs} if the case has an applicant
+     * @param properties the element's {@code camunda:property} values
      */
     record Job(
             String id,
@@ -91,7 +95,11 @@ public interface Dispatch {
             Map<String, Object> variables,
             Map<String, String> properties) {
 
-        /** Of a {@link #READ}: the id that its input holds. @throws IllegalStateException if it holds none */
+        /**
+         * Returns the entity id in the input of a {@link #READ} job.
+         *
+         * @throws IllegalStateException if the input holds no id
+         */
         public String entity() {
             String input = properties.getOrDefault("workerInputs", "").strip();
             if (variables.get(input) instanceof String id) {
@@ -102,17 +110,17 @@ public interface Dispatch {
     }
 
     /**
-     * Of a {@link #READ} the same record tells what was read, and for which purpose.
+     * Completes a job. For a {@link #READ} job, the same record states what was read and for what purpose.
      *
-     * @param results typed, small and of no person, they become variables of the case; or {@link Personal}
+     * @param results small, typed, non-personal values that become case variables, or {@link Personal} values
      */
     void finish(Job job, Map<String, Object> results);
 
     /**
-     * A result that becomes no variable but a personal field, which the case's forms can show: sealed under the key of its
-     * applicant, or under the one that stands in where nobody applied. Of whoever was erased nothing is kept.
+     * A result stored as a personal field, which the case's forms can show, instead of as a variable. It is encrypted
+     * with the applicant's key, or a substitute key if there is no applicant. Nothing is stored for an erased person.
      *
-     * @param text as forms type it; empty takes the field's value away
+     * @param text the value in form input format; empty clears the field
      */
     record Personal(String text) {
         @Override
@@ -121,42 +129,51 @@ public interface Dispatch {
         }
     }
 
-    /** It is tried again after a while; the third time it becomes an incident. @param reason names no person */
+    /**
+     * Reports a failure. The job is retried after a delay; the third failure creates an incident.
+     *
+     * @param reason must not identify a person
+     */
     void fail(Job job, String reason);
 
     /**
-     * Cases of applicants that were closed as granted, in whole or in part, from this moment on; the earliest first. For the
-     * twin, which shows them in the city.
+     * Returns applications closed as fully or partly granted since the given time, earliest first. The twin uses this
+     * to show them in the city.
      *
-     * @param facts names of the variables that are wanted
+     * @param facts names of the variables to include
      */
     List<Grant> grants(Instant since, Set<String> facts, int most);
 
-    /** @param issued by register, the number that the template 'issue' entered there */
+    /** @param issued the number that the 'issue' template entered in each register */
     record Grant(
             String caseNumber, String service, Instant at, Map<String, String> issued, Map<String, String> facts) {}
 
     /**
-     * Each text that a variable of a case of the city has held, oldest first; none of an applicant's case. For the twin,
-     * which keeps what such a case names by its hash.
+     * Returns every text value that a city case's variable has held, oldest first; empty for a case with an applicant.
+     * The twin uses this to retain content that such a case references by hash.
      */
     List<Value> values(String caseNumber, String variable);
 
     record Value(String text, Instant since) {}
 
-    /** Which cases have read an entity, newest first. For data officers too, who erase what these have got. */
+    /**
+     * Returns the cases that have read an entity, newest first. Also available to data officers, who erase the data
+     * that those cases received.
+     */
     List<Access> accesses(Actor actor, String entity, int most);
 
     record Access(String caseNumber, String purpose, List<String> attributes, Instant at) {}
 
-    /** The effects that closed cases have measured, newest first. Anybody may ask. A case tells its own by
-     * the variables {@code effectOf}, {@code effectBefore} and {@code effectAfter}. */
+    /**
+     * Returns the effects measured by closed cases, newest first. Needs no authorisation. A case reports its effect in
+     * the variables {@code effectOf}, {@code effectBefore} and {@code effectAfter}.
+     */
     List<Effect> effects(int most);
 
     /**
-     * @param what is measured, an attribute such as {@code travelTime}
-     * @param without the variable {@code effectWithout}: no measurement, but what was forecast if nothing were done
-     * @param leaf the record that tells it
+     * @param what the measured attribute, such as {@code travelTime}
+     * @param without the variable {@code effectWithout}: the forecast without intervention, not a measurement
+     * @param leaf index of the record that contains the effect
      */
     record Effect(
             String caseNumber,

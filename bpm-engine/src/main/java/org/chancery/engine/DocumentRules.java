@@ -4,23 +4,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which documents a node takes in, and how much of all papers; alike on all nodes of a cluster.
+ * The document types, sizes and quotas that a node accepts. Must be the same on all nodes of a cluster.
  *
- * @param largest bytes of one document, up to {@link #LARGEST}
- * @param perCase how many the applicant, and each organisation, may ever add to one case, withdrawn ones included: the
- *     ledger keeps them all
- * @param scanner without one documents are kept unscanned, and each says so
+ * @param largest maximum size of one document in bytes, up to {@link #LARGEST}
+ * @param perCase the number of documents that the applicant and each organisation may add to one case, including
+ *     withdrawn ones, because the ledger retains them all
+ * @param scanner if empty, documents are stored and marked as unscanned
  */
 public record DocumentRules(
         int largest, int perCase, Set<Papers.Type> types, Optional<VirusScanner> scanner, Allowance allowance) {
 
-    /** What fits, in base64, into one question of a node to the leader. */
+    /** The largest document that fits, base64-encoded, in one request to the leader. */
     public static final int LARGEST = 5 * 1024 * 1024;
 
     public static final DocumentRules USUAL =
             new DocumentRules(LARGEST, 50, Set.of(Papers.Type.values()), Optional.empty(), Allowance.USUAL);
 
-    /** @throws IllegalArgumentException if no document could be taken, or one that cannot reach the leader */
+    /**
+     * @throws IllegalArgumentException if the policy allows no documents, or ones too large to forward to the leader
+     */
     public DocumentRules {
         types = Set.copyOf(types);
         if (largest < 1 || largest > LARGEST || perCase < 1 || types.isEmpty()) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Working copies of services. Each save is a revision and a record, and none is ever changed. A draft has one editor at
- * a time; any analyst may take it over, and whoever may read it may comment. A draft is no place for personal data: it
- * is sealed for the group like a deployment, under no person's key.
+ * Manages working copies of services. Each save creates an immutable revision and a ledger record. A draft has one
+ * editor at a time; any analyst may take it over, and any reader may comment. Drafts must not contain personal data:
+ * like deployments, they are encrypted with the group key, not a subject key.
  *
- * <p>Analysts and administrators write; auditors read too. All others get {@link EngineException.NotPermitted}. For any
- * thread.
+ * <p>Analysts and administrators can write, and auditors can also read. Others get
+ * {@link EngineException.NotPermitted}. Thread-safe.
  */
 public interface Drafts {
 
@@ -20,39 +20,39 @@ public interface Drafts {
     int LONGEST_COMMENT = 2_000;
     int MOST_FILES = 200;
 
-    /** Of one file in UTF-8, as at a deployment. */
+    /** Maximum UTF-8 size of one file, the same as for a deployment. */
     int MOST_FILE_BYTES = 2 * 1024 * 1024;
 
-    /** Of all files of a revision. */
+    /** Maximum total size of a revision's files. */
     int MOST_BYTES = 6 * 1024 * 1024;
 
     /**
-     * Begins a draft with the files of a version, and the scenarios that were put in force or shipped last. The actor is
-     * its editor.
+     * Creates a draft from a version's files and the most recently released or bundled scenarios. The actor becomes its
+     * editor.
      *
-     * @param title what is to be changed, in a few words
-     * @return its id
+     * @param title a short description of the intended change
+     * @return the draft id
      */
     @Changes
     String begin(Actor actor, Edition.Deployed base, String title);
 
     /**
-     * Begins a draft from files. If their process is in force already, that version is its base.
+     * Creates a draft from files. If their process is already deployed, the active version is the base.
      *
-     * @param service key of its main process
-     * @return its id
+     * @param service key of the main process
+     * @return the draft id
      */
     @Changes
     String create(Actor actor, String service, String title, Map<String, String> files);
 
     /**
-     * Adds a revision; none if nothing differs from the last. Nothing is checked but names and sizes: a draft may be
-     * wrong.
+     * Adds a revision, unless nothing has changed. Only file names and sizes are validated, so a draft may contain
+     * errors.
      *
-     * @param after the revision that was changed
-     * @param written file name to its whole content
-     * @throws EngineException.NotPermitted if the actor is not the editor, or the draft is closed
-     * @throws EngineException.AlreadyDone if {@code after} is not the last revision
+     * @param after the revision that was edited
+     * @param written full content by file name
+     * @throws EngineException.NotPermitted if the actor is not the editor or the draft is closed
+     * @throws EngineException.AlreadyDone if {@code after} is not the latest revision
      */
     @Changes
     void save(Actor actor, Edition.Drafted after, Map<String, String> written, Set<String> removed);
@@ -61,15 +61,15 @@ public interface Drafts {
     @Changes
     void restore(Actor actor, Edition.Drafted earlier);
 
-    /** Gives a revision a name, by which it stands out in the timeline. */
+    /** Names a revision, which highlights it in the timeline. */
     @Changes
     void name(Actor actor, Edition.Drafted revision, String name);
 
-    /** Makes the actor the editor. All that the last one saved stays. */
+    /** Makes the actor the editor. The previous editor's saved work is retained. */
     @Changes
     void takeOver(Actor actor, String draft);
 
-    /** Closes a draft, which can still be read. For its editor. */
+    /** Closes a draft, which remains readable. Restricted to its editor. */
     @Changes
     void discard(Actor actor, String draft);
 
@@ -77,27 +77,30 @@ public interface Drafts {
     @Changes
     String comment(Actor actor, String draft, String file, String element, String text);
 
-    /** Marks a comment as dealt with. */
+    /** Marks a comment as resolved. */
     @Changes
     void resolve(Actor actor, String draft, String comment);
 
-    /** The open ones, then the last hundred that were closed; each the last changed first. */
+    /** Lists the open drafts, then the last 100 closed ones, each most recently changed first. */
     List<Draft> list(Actor actor);
 
     Draft draft(Actor actor, String id);
 
-    /** The newest first. */
+    /** Returns the draft's revisions, newest first. */
     List<Revision> timeline(Actor actor, String draft);
 
-    /** The oldest first. */
+    /** Returns the draft's comments, oldest first. */
     List<Comment> comments(Actor actor, String draft);
 
-    /** Those of a version, without scenarios, anybody of the office may read; a revision's, whoever may read drafts. */
+    /**
+     * Returns the files of a version or revision. Any staff member may read a deployed version (without scenarios); a
+     * draft revision requires read access to drafts.
+     */
     ModelFiles files(Actor actor, Edition edition);
 
     /**
-     * What a draft began with: its base, and the scenarios that came with it, so that whoever drops one is seen to. No
-     * files for a new service.
+     * Returns the files of a draft's base version plus its initial scenarios, so that removing a scenario shows up as a
+     * change. Empty for a new service.
      */
     default ModelFiles base(Actor actor, String draft) {
         return draft(actor, draft)
@@ -109,16 +112,16 @@ public interface Drafts {
 
     enum State {
         OPEN,
-        /** It was approved: it is in force, or will be. */
+        /** Approved, and either deployed or scheduled for deployment. */
         ENACTED,
         DISCARDED
     }
 
     /**
-     * @param service key of its main process
-     * @param base what it began with; empty for a new service
+     * @param service key of the main process
+     * @param base the version it was created from; empty for a new service
      * @param editor person id
-     * @param revision the last
+     * @param revision the latest revision number
      */
     record Draft(
             String id,
@@ -137,15 +140,15 @@ public interface Drafts {
 
     /**
      * @param by person id
-     * @param name empty if it has none
-     * @param changed names of the files that differ from the revision before
-     * @param restored the revision whose files it took, if it did
+     * @param name empty if unnamed
+     * @param changed names of the files that differ from the previous revision
+     * @param restored the revision that it restored, if any
      */
     record Revision(int number, Instant at, String by, String name, List<String> changed, Optional<Integer> restored) {}
 
     /**
-     * @param revision the last when it was written
-     * @param resolvedBy person id; empty while it is open
+     * @param revision the latest revision when the comment was written
+     * @param resolvedBy person id; empty while unresolved
      */
     record Comment(
             String id,

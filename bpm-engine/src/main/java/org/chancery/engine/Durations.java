@@ -7,16 +7,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Many durations in little room: counted in bands that are one per cent wide. Percentiles cannot be added up, bands can,
- * so the durations of several shards or periods give the same percentiles as if they had been counted together.
+ * A compact histogram of durations, with buckets one per cent wide. Unlike percentiles, buckets can be added, so
+ * merging shards or periods gives the same percentiles as counting them together.
  *
- * @param bands in any order; those of one number are put together
+ * @param bands in any order; buckets with the same number are merged
  */
 public record Durations(List<Band> bands) {
 
     public static final Durations NONE = new Durations(List.of());
 
-    /** @param number grows with the durations in it */
+    /** @param number the bucket index, which increases with duration */
     public record Band(int number, long count, long longestMillis) {
 
         public Band plus(Band more) {
@@ -39,8 +39,8 @@ public record Durations(List<Band> bands) {
     }
 
     /**
-     * A duration that was measured and that so many per cent did not exceed (nearest rank): never below the exact
-     * percentile, and at most about one per cent above it. That of 100 is the longest.
+     * Returns the nearest-rank percentile. The result is an observed duration, never below the exact percentile and at
+     * most about one per cent above it. The 100th percentile is the maximum.
      *
      * @param percent 1 to 100
      * @return empty if there are no durations
@@ -56,7 +56,7 @@ public record Durations(List<Band> bands) {
         return Optional.empty();
     }
 
-    /** The place of a percentile among the durations in order, from 1. */
+    /** Returns the one-based rank of a percentile among the sorted durations. */
     long rank(int percent) {
         return Math.ceilDiv(count() * percent, 100);
     }

@@ -6,114 +6,115 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who works where, who stands in for whom, and handing tasks over (ADR 0034). Thread-safe; what is refused is an {@link
- * EngineException}.
+ * Manages the organisation chart, substitutions and task reassignment (ADR 0034). Thread-safe; rejections are thrown as
+ * {@link EngineException}.
  *
- * <p><b>Accounts grant, the organisation confines.</b> Somebody's roles and groups are what their {@link Actor} says. A
- * position can only narrow that, to some of those groups and to jurisdictions; whoever has none is not confined.
+ * <p><b>Accounts grant access; the organisation restricts it.</b> A user's roles and groups come from their
+ * {@link Actor}. A position can only narrow them, to a subset of those groups and to jurisdictions. A user without a
+ * position is not restricted.
  */
 public interface Duties {
 
-    /** The longest substitution, in days. */
+    /** Maximum length of a substitution, in days. */
     int MOST_DAYS = 366;
 
     /**
-     * Gives a task to somebody, whoever holds it. For a supervisor of its group, or an administrator.
+     * Assigns a task regardless of its current assignee. Restricted to supervisors of its group and administrators.
      *
-     * @param toPersonId somebody who is {@linkplain #enrol enrolled} and could take the task themselves
+     * @param toPersonId an {@linkplain #enrol enrolled} user who could claim the task
      */
     @Changes
     void assign(Actor actor, String taskId, String toPersonId);
 
-    /** Its holder passes a task on for good, to somebody to whom it could be {@linkplain #assign assigned}. */
+    /** Permanently transfers the actor's task to a user to whom it could be {@linkplain #assign assigned}. */
     @Changes
     void delegate(Actor actor, String taskId, String toPersonId);
 
-    /** Person ids of those to whom this person could hand the task now; empty if they may not hand it over. */
+    /** Returns the ids of the users to whom the actor can transfer the task; empty if they may not transfer it. */
     List<String> colleagues(Actor actor, String taskId);
 
-    /** What this person may do with a task that they can open or assign. */
+    /** Returns the actor's permissions on a task that they can open or assign. */
     Handling handling(Actor actor, String taskId);
 
     /**
-     * Tells the engine what these people's accounts say, so that it can answer for them while they are away. It is for
-     * whoever keeps the accounts, as making an {@link Actor} is. Nothing is recorded if nothing is new; who never was in
-     * a group is not listed.
+     * Records account data so that the engine can authorise these users while they are not signed in. Like creating an
+     * {@link Actor}, this is reserved for the account store. Nothing is recorded if nothing has changed. Users who have
+     * never been in a group are not listed.
      */
     @Changes
     void enrol(List<Actor> people);
 
-    /** All of it for administrators and auditors; for anybody else, that of the organisation they work in. */
+    /** Returns the whole chart for administrators and auditors, and the user's own organisation for others. */
     Chart chart(Actor actor);
 
-    /** Adds a department, or replaces the one of its code. Like all changes of the chart, for administrators. */
+    /** Adds a department or replaces the one with the same code. Only administrators may change the chart. */
     @Changes
     void saveDepartment(Actor administrator, Department department);
 
-    /** Adds a position, or replaces the one of its code. */
+    /** Adds a position or replaces the one with the same code. */
     @Changes
     void savePosition(Actor administrator, Position position);
 
-    /** Of a department without positions. */
+    /** Removes a department, which must have no positions. */
     @Changes
     void removeDepartment(Actor administrator, String code);
 
-    /** Of a position that nobody has. */
+    /** Removes a position, which must be vacant. */
     @Changes
     void removePosition(Actor administrator, String code);
 
     /**
-     * @param position its code; empty text for none
-     * @param onDuty false for somebody who takes no tasks, such as one who has left
+     * @param position the position code; empty for none
+     * @param onDuty false for a user who takes no tasks, e.g. one who has left
      */
     @Changes
     void place(Actor administrator, String personId, String position, boolean onDuty);
 
     /**
-     * Lets a colleague of the same organisation see and do the work of somebody who is away. For the absent person, their
-     * supervisor or an administrator. Nobody is absent and a deputy at the same time.
+     * Lets a colleague in the same organisation see and do an absent user's work. Restricted to the absent user, their
+     * supervisor and administrators. A user cannot be absent and a deputy at the same time.
      */
     @Changes
     void substitute(Actor actor, Cover cover);
 
-    /** Ends a substitution now; for whoever could have set it, and for its deputy. */
+    /** Ends a substitution now. Restricted to its deputy and users who could have created it. */
     @Changes
     void endSubstitution(Actor actor, String id);
 
-    /** Those that this person could end, and such of the last 30 days; the latest first. */
+    /** Returns the substitutions that the user could end, including those of the last 30 days, latest first. */
     List<Substitution> substitutions(Actor actor);
 
-    /** Person ids of those for whom this person may name a deputy. */
+    /** Returns the ids of the users for whom the actor may appoint a deputy. */
     List<String> coverable(Actor actor);
 
     /**
-     * @param holds whether it is theirs to complete: they hold it, or stand in for whoever does
-     * @param forWhom person id of the one in whose place they would act
-     * @param barred whether they, or that one, did a step of the case that is to be another person's
+     * @param holds whether the user is the assignee or the assignee's substitute
+     * @param forWhom person id of the user on whose behalf they would act
+     * @param barred whether separation of duties excludes either of them because of an earlier step in the case
      */
     record Handling(boolean holds, Optional<String> forWhom, boolean barred, boolean mayAssign, boolean mayDelegate) {}
 
-    /** The organisation, each list by code or person id. */
+    /** The organisation chart. Each list is sorted by code or person id. */
     record Chart(List<Department> departments, List<Position> positions, List<Member> members) {}
 
     /**
-     * @param organisation code of the authority it is part of, as in {@link Actor#organisation}
-     * @param jurisdictions beginnings of the codes of those it serves, as of {@link Shards}; empty for all
+     * @param organisation code of the authority it belongs to, as in {@link Actor#organisation}
+     * @param jurisdictions code prefixes of the jurisdictions it serves, as in {@link Shards}; empty for all
      */
     record Department(String code, String organisation, String name, Set<String> jurisdictions) {}
 
     /**
-     * @param department its code
-     * @param groups whose tasks it does
-     * @param jurisdictions within its department's; empty for all of those
+     * @param department the department code
+     * @param groups the candidate groups whose tasks it handles
+     * @param jurisdictions a subset of the department's; empty for all of them
      */
     record Position(String code, String department, String name, Set<String> groups, Set<String> jurisdictions) {}
 
     /**
-     * @param account what their account said last
-     * @param position its code; empty text for none
-     * @param groups whose tasks they may take, by account and position
-     * @param jurisdictions to which they are confined; empty for all
+     * @param account the last recorded account data
+     * @param position the position code; empty for none
+     * @param groups the candidate groups allowed by both account and position
+     * @param jurisdictions the jurisdictions the member is restricted to; empty for all
      */
     record Member(Actor account, String position, boolean onDuty, Set<String> groups, Set<String> jurisdictions) {
 
@@ -123,11 +124,11 @@ public interface Duties {
     }
 
     /**
-     * Who stands in for whom.
+     * The users, period and scope of a substitution.
      *
-     * @param from inclusive; what is past counts from now
+     * @param from inclusive; a past time is treated as now
      * @param until exclusive
-     * @param services keys of those it holds for; empty for all
+     * @param services keys of the services it applies to; empty for all
      */
     record Cover(String absent, String deputy, Instant from, Instant until, Set<String> services) {}
 

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names {@link ModelFiles} that never change: a deployed version, or a revision of a draft. */
+/** A reference to immutable {@link ModelFiles}: a deployed version or a draft revision. */
 public sealed interface Edition {
 
-    /** As addresses hold it: {@code est:3} is a version, {@code DRAFT~12} a revision. */
+    /** Returns the form used in URLs: {@code est:3} for a version, {@code DRAFT~12} for a revision. */
     String text();
 
-    /** Empty if {@link #text()} does not write so. */
+    /** Parses the format of {@link #text()}; empty if the text is malformed. */
     static Optional<Edition> parse(String text) {
         Matcher parts = Pattern.compile("(.{1,255})([:~])(\\d{1,9})").matcher(text);
         if (!parts.matches()) {
@@ -23,7 +23,11 @@ public sealed interface Edition {
                         : new Drafted(parts.group(1), number));
     }
 
-    /** All that was deployed with this version of a process. @param service the process's key */
+    /**
+     * All files deployed with one version of a process.
+     *
+     * @param service the process key
+     */
     record Deployed(String service, int version) implements Edition {
         @Override
         public String text() {
@@ -31,7 +35,7 @@ public sealed interface Edition {
         }
     }
 
-    /** @param revision from 1 */
+    /** @param revision starts at 1 */
     record Drafted(String draft, int revision) implements Edition {
         @Override
         public String text() {

@@ -11,113 +11,119 @@ import org.chancery.engine.Operations.Mapping;
 import org.chancery.ledger.Receipt;
 
 /**
- * How a draft comes into force (ADR 0046): one person proposes a revision, another approves just that, and on its date
- * whoever leads deploys it. Each step is a record. A service has at most one enactment that is {@linkplain #pending
- * pending}.
+ * Manages the release of drafts (ADR 0046). One user proposes a revision, another approves exactly that revision, and
+ * the leader deploys it on its effective date. Each step is a ledger record. A service has at most one
+ * {@linkplain #pending pending} release.
  *
- * <p>Analysts and administrators act, auditors read too; all others get {@link EngineException.NotPermitted}. What is in
- * force, anybody may ask. For any thread.
+ * <p>Analysts and administrators can write, and auditors can also read; others get
+ * {@link EngineException.NotPermitted}. Anyone may query which version is active. Thread-safe.
  */
 public interface Enactments {
 
-    /** How far ahead a date may lie, in days. */
+    /** Maximum number of days that a date may be in the future. */
     int FURTHEST_DAY = 730;
 
     /**
-     * Proposes the last revision of an open draft.
+     * Proposes the latest revision of an open draft.
      *
-     * @param evidence from {@link Workbench#evidence}; the files are checked again
-     * @return its id
-     * @throws EngineException.NotPermitted for one of its {@link #obstacles}, or a {@linkplain #mappings mapping} that
-     *     would leave cases behind which are to be migrated at once
-     * @throws EngineException.InvalidInput naming {@code ground}, {@code effective} or {@code cutOver}
+     * @param evidence from {@link Workbench#evidence}; the files are validated again
+     * @return the release id
+     * @throws EngineException.NotPermitted if there are {@link #obstacles}, or a {@linkplain #mappings mapping} does
+     *     not cover cases that must be migrated immediately
+     * @throws EngineException.InvalidInput for the field {@code ground}, {@code effective} or {@code cutOver}
      */
     @Changes
     String propose(Actor actor, Terms terms, Evidence evidence);
 
     /**
-     * Approves what was proposed, and closes the draft. Without a date, the same record deploys it.
+     * Approves a proposal and closes the draft. Without an effective date, the same record deploys it.
      *
-     * @throws EngineException.NotPermitted with the code of its {@link #bar}
+     * @throws EngineException.NotPermitted with the code from {@link #bar}
      */
     @Changes
     void approve(Actor actor, String enactment);
 
-    /** Gives it back to its authors; for whoever could approve it. @param reason public, like the ground */
+    /**
+     * Returns a proposal to its authors. Restricted to users who could approve it.
+     *
+     * @param reason public, like the proposal's reason
+     */
     @Changes
     void sendBack(Actor actor, String enactment, String reason);
 
-    /** Takes back what is not approved yet; for its proposer and the draft's editor. */
+    /** Withdraws a proposal before approval. Restricted to its proposer and the draft's editor. */
     @Changes
     void withdraw(Actor actor, String enactment);
 
     /**
-     * Stops what is approved before its date, and opens the draft again. One person may: the law stays as it is.
+     * Revokes an approved release before its effective date and reopens the draft. One user is enough, because the
+     * active version does not change.
      *
-     * @param reason public, like the ground
+     * @param reason public, like the proposal's reason
      */
     @Changes
     void revoke(Actor actor, String enactment, String reason);
 
-    /** What keeps the revision of this evidence from being proposed now. */
+    /** Returns the problems that currently prevent proposing the revision that the evidence covers. */
     List<Obstacle> obstacles(Actor actor, Evidence evidence);
 
-    /** What keeps this person from approving it now. */
+    /** Returns the problem, if any, that currently prevents this user from approving the release. */
     Optional<Obstacle> bar(Actor actor, String enactment);
 
     /**
-     * What a migration from the draft's base would do: for each element at which cases of any shard stand, and each at
-     * which they can wait that does not simply stay what it is. None for a new service.
+     * Previews a migration from the draft's base. Returns a mapping for each element with active cases in any shard and
+     * for each wait state that changes. Empty for a new service.
      *
      * @param renamed see {@link Terms#renamed}
      */
     List<Mapping> mappings(Actor actor, Edition.Drafted revision, Map<String, String> renamed);
 
-    /** The newest first. */
+    /** Returns the draft's releases, newest first. */
     List<Enactment> ofDraft(Actor actor, String draft);
 
-    /** What waits for approval or for its date, and what has failed with its draft still open; the oldest first. */
+    /** Returns releases awaiting approval or their date, and failed ones whose draft is open, oldest first. */
     List<Enactment> pending(Actor actor);
 
-    /** How far its transitional rule has come, in all shards. */
+    /** Returns the progress of the release's case migration across all shards. */
     Progress progress(Actor actor, String enactment);
 
-    /** Services of this release that were not deployed, since they would have replaced what the office has enacted. */
+    /** Returns the bundled services that were not deployed because they would replace the office's own release. */
     List<Shipped> heldBack(Actor actor);
 
-    /** Each version of a process with the time in which it was in force, the newest first. */
+    /** Returns each version of a process with the period in which it was active, newest first. */
     List<Period> periods(String service);
 
-    /** Empty before its first version, and for a time that has not come. */
+    /** Returns proof of the version active at a given time; empty before the first version or in the future. */
     Optional<Proof> inForce(String service, Instant at);
 
     /**
-     * Records that somebody was refused who tried to change what is in force: once an hour for each person and way, and
-     * a hundred times an hour in all. This face, {@link Drafts#create}, {@link Models#deploy} and REST see to it
-     * themselves.
+     * Records a denied attempt to change the active models, at most once an hour per user and entry point and 100 times
+     * an hour in total. This service, {@link Drafts#create}, {@link Models#deploy} and the REST API record their own
+     * denials.
      */
     @Changes
     void refused(Actor actor, Way way);
 
-    /** The newest hundred of those; for auditors and administrators. */
+    /** Returns the latest 100 denied attempts. Restricted to auditors and administrators. */
     List<Attempt> attempts(Actor actor);
 
-    /** What becomes of the cases that run under the version which is replaced. */
+    /** Determines what happens to cases running under the replaced version. */
     enum Rule {
         KEEP,
-        /** As soon as it is in force. */
+        /** Cases are migrated as soon as the new version is active. */
         MIGRATE,
-        /** Those that are still open on a later day are migrated then. */
+        /** Cases still open on a later date are migrated on that date. */
         CUT_OVER
     }
 
     /**
-     * Days begin in the office's zone.
+     * The terms of a release. Dates are in the office's time zone.
      *
-     * @param ground stands in the ledger in clear, for ever; as {@link Seals#propose} takes it, but it may cite laws by number
-     * @param effective after today; empty for at once
-     * @param cutOver after that; for {@link Rule#CUT_OVER} alone
-     * @param renamed element of the old version to the one that takes its place
+     * @param ground the reason, stored permanently in the ledger as plaintext; validated as in {@link Seals#propose},
+     *     but may cite laws by number
+     * @param effective must be after today; empty for immediately
+     * @param cutOver must be after the effective date; only for {@link Rule#CUT_OVER}
+     * @param renamed maps elements of the old version to their replacements
      */
     record Terms(
             String ground,
@@ -132,12 +138,12 @@ public interface Enactments {
     }
 
     /**
-     * What was found of one revision. The proposal's record states it beside the hashes of what it was found of.
+     * The check results for one revision. The proposal record stores them with the hashes of the checked files.
      *
-     * @param files their {@linkplain ModelFiles#hash() hash}
-     * @param errors how many the {@link Checks} found, and {@code warnings}
-     * @param changes how many of each severity, against the draft's base
-     * @param scenarios by file, whether it passed
+     * @param files the files' {@linkplain ModelFiles#hash() hash}
+     * @param errors the number of errors found by {@link Checks}; likewise {@code warnings}
+     * @param changes the number of changes from the draft's base, by severity
+     * @param scenarios whether each scenario file passed
      */
     record Evidence(
             Edition.Drafted revision,
@@ -157,7 +163,7 @@ public interface Enactments {
         }
     }
 
-    /** @param code key of its sentence in the message bundle */
+    /** @param code the message bundle key */
     record Obstacle(String code, Map<String, Object> details) {}
 
     enum State {
@@ -167,14 +173,14 @@ public interface Enactments {
         APPROVED,
         REVOKED,
         IN_FORCE,
-        /** It could not be deployed on its date. The old version stays, and the draft is open again. */
+        /** Deployment failed on the effective date. The old version stays active and the draft is reopened. */
         FAILED
     }
 
     /**
      * @param base the version that it replaces
-     * @param steps the oldest first
-     * @param version that it became
+     * @param steps oldest first
+     * @param version the resulting deployed version
      */
     record Enactment(
             String id,
@@ -194,7 +200,7 @@ public interface Enactments {
             return evidence.revision().draft();
         }
 
-        /** Person id. */
+        /** Returns the proposer's person id. */
         public String proposer() {
             return steps.getFirst().by();
         }
@@ -205,34 +211,39 @@ public interface Enactments {
     }
 
     /**
-     * @param by person id; the deployment is done in the name of whoever approved it
-     * @param reason as it was given; of a failure, the key of its sentence; else empty
-     * @param leaf of its record in the main ledger; empty if this node cannot tell
+     * @param by person id; the deployment is attributed to the approver
+     * @param reason the reason as entered, the message key for a failure, or empty
+     * @param leaf index of its record in the main ledger; empty if unknown on this node
      */
     record Step(State state, String by, Instant at, String reason, Optional<Long> leaf) {}
 
     /** @param batches ids of the {@linkplain Operations#batch batches} that migrate the cases */
     record Progress(List<String> batches, long total, long done, long failed) {}
 
-    /** @param files with its scenarios */
+    /** @param files includes the scenarios */
     record Shipped(String service, ModelFiles files) {}
 
     /**
-     * @param from its effective date if it had one, else the moment of its deployment
-     * @param until when the next one took its place
-     * @param enactment empty if it was shipped with a release, or deployed directly
+     * @param from the effective date, if any, otherwise the deployment time
+     * @param until when the next version replaced it
+     * @param enactment empty if the version was bundled with the product or deployed directly
      */
     record Period(Edition.Deployed version, Instant from, Optional<Instant> until, Optional<Enacted> enactment) {}
 
-    /** What the ledger tells anybody. @param proposal leaf of its record, and {@code approval} */
+    /**
+     * The public ledger data of a release.
+     *
+     * @param proposal leaf index of the proposal record; likewise {@code approval}
+     */
     record Enacted(String ground, Optional<Long> proposal, Optional<Long> approval) {}
 
     /**
-     * Versions are numbered without gaps, so the records of two neighbours bound a period.
+     * Proof of when a version was active. Version numbers have no gaps, so the records of two consecutive versions
+     * bound a period.
      *
-     * @param files name to {@linkplain ModelFiles#hash(String) hash}, as the deployment's record has them
-     * @param deployment receipt of that record
-     * @param successor receipt of the next version's, if there is one
+     * @param files {@linkplain ModelFiles#hash(String) hash} by file name, as in the deployment record
+     * @param deployment receipt for that record
+     * @param successor receipt for the next version's deployment record, if any
      */
     record Proof(
             Period period,
@@ -240,19 +251,19 @@ public interface Enactments {
             Optional<Receipt> deployment,
             Optional<Receipt> successor) {}
 
-    /** How somebody tried. */
+    /** The entry point of a denied attempt. */
     enum Way {
-        /** Opened a screen of the workbench. */
+        /** Opening a workbench screen. */
         SCREEN,
-        /** Made a draft of files. */
+        /** Creating a draft from files. */
         IMPORT,
         PROPOSAL,
         APPROVAL,
         /** {@link Models#deploy}. */
         DEPLOYMENT,
-        /** Deployed, changed or deleted definitions there. */
+        /** Deploying, changing or deleting definitions through the REST API. */
         REST,
-        /** The node was started with other model files than those in force; nobody is named. */
+        /** Starting the node with model files that differ from the active ones. No user is recorded. */
         FILE
     }
 

@@ -8,7 +8,7 @@ import org.chancery.ledger.Ledger;
 /**
  * A running node that executes public services.
  *
- * <p>Threading: every method of this face may be called from any thread. Errors: see {@link EngineException}.
+ * <p>All methods are thread-safe. See {@link EngineException} for errors.
  */
 public interface Engine extends AutoCloseable {
 
@@ -24,59 +24,59 @@ public interface Engine extends AutoCloseable {
 
     ControlRoom controlRoom();
 
-    /** What the second opinion found in cases, and who has signed for them. */
+    /** Returns the service for the conformance findings and certification of cases. */
     Seals seals();
 
     Erasures erasures();
 
-    /** The cluster's nodes, and how they change. */
+    /** Returns the service for cluster membership. */
     Nodes nodes();
 
-    /** The ledgers beside the main one, and how there come to be more. */
+    /** Returns the service for adding side ledgers. */
     Ledgers ledgers();
 
     /** Rebuilds the state from the ledger and compares it with the live database row by row (I3). */
     AuditReport audit(Actor actor);
 
-    /** What the comparison of this node's database with the ledger finds, which goes on all the time. */
+    /** Returns the service that continuously compares this node's database with the ledger. */
     Integrity integrity();
 
-    /** The log this engine writes to. */
+    /** Returns the ledger that this engine writes to. */
     Ledger ledger();
 
     /**
-     * A new second opinion on this log, for a witness: it reads public records, and the models they name by hash, which
-     * this node hands out; a text that has another hash is none to it.
+     * Creates a conformance checker for a witness of this ledger. It reads public records and fetches the models they
+     * reference by hash from this node, ignoring any content whose hash does not match.
      */
     Judge judge();
 
-    /** Whether writes are accepted at present, and if not, why. */
+    /** Returns whether writes are currently accepted and, if not, why. */
     Availability availability();
 
     /**
-     * Waits until this node shows what the group had committed when this was called: for somebody who comes from another
-     * node and has seen it there. A node that is the only one shows it already.
+     * Waits until this node has applied everything committed before the call, so that a client arriving from another
+     * node does not see older state. Returns immediately on a standalone node.
      *
-     * @param atMost after that it returns all the same
-     * @return whether it does
+     * @param atMost the maximum time to wait
+     * @return whether the node has caught up
      */
     boolean catchUp(Duration atMost);
 
     /**
-     * Tells a listener after each change of engine state, on this node, once it is visible. Called on the committing
-     * thread: return at once. Closing the handle ends it.
+     * Registers a listener that is called after each state change becomes visible on this node. It runs on the
+     * committing thread and must not block. Close the handle to unregister it.
      */
     AutoCloseable onChange(Runnable listener);
 
-    /** Leaves that this node's ledger has and its state does not show yet. */
+    /** Returns the number of leaves in this node's ledger that have not yet been applied. */
     long replayLag();
 
-    /** What there is to do, as this node's own database has it. */
+    /** Returns the pending work according to this node's database. */
     Workload workload();
 
     /**
-     * Tells a listener how each transaction fared at this node's gate, committed or refused. Called on the committing
-     * thread: return at once.
+     * Registers a listener for each transaction that this node's commit gate commits or rejects. It runs on the
+     * committing thread and must not block.
      */
     void onCommit(Consumer<CommitTime> listener);
 

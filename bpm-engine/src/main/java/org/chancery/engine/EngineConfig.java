@@ -9,21 +9,21 @@ import java.util.Optional;
 import org.chancery.ledger.NodeKey;
 
 /**
- * What an engine node is started with.
+ * The start-up configuration of an engine node.
  *
- * @param nodeId name of this node in records, e.g. {@code engine-1}
- * @param database where its rows live; a copy that may be lost, since the ledger can rebuild it
- * @param clock source of time for clocks, timers and records
- * @param services public services deployed at start if they are new or changed
- * @param checks checks that form fields may name
- * @param runJobs whether timers and asynchronous work run; off in tests that drive jobs by hand
- * @param recordKey with which the node signs its records; empty if it does not
- * @param keptIn folder for what belongs to the database and is no part of it; empty for that of an H2 database, or none
- * @param snapshotEach leaves from one snapshot of the state to the next; alike on all nodes of a cluster
- * @param channels through which notices are sent while this node leads
- * @param documents which may be attached to cases
- * @param directDeployment whether one analyst may deploy alone, without an {@linkplain Enactments enactment}
- * @param timers how often background tasks run
+ * @param nodeId this node's name in records, e.g. {@code engine-1}
+ * @param database the node's database; it can be rebuilt from the ledger if lost
+ * @param clock the time source for legal clocks, timers and records
+ * @param services public services deployed at start-up if new or changed
+ * @param checks validators that form fields may reference by name
+ * @param runJobs whether timers and asynchronous jobs run; false in tests that execute jobs manually
+ * @param recordKey the key that signs this node's records; empty for no signing
+ * @param keptIn directory for state stored alongside the database; if empty, the H2 directory, if any
+ * @param snapshotEach leaves between state snapshots; must be the same on all nodes of a cluster
+ * @param channels the channels that send notifications while this node is leader
+ * @param documents the policy for documents attached to cases
+ * @param directDeployment whether a single analyst may deploy without an approved {@linkplain Enactments release}
+ * @param timers background task intervals
  */
 public record EngineConfig(
         String nodeId,
@@ -48,7 +48,7 @@ public record EngineConfig(
         channels = List.copyOf(channels);
     }
 
-    /** Of a node that does not sign its records, and takes direct deployments. */
+    /** Creates a configuration with unsigned records and direct deployment enabled. */
     public EngineConfig(
             String nodeId,
             Database database,
@@ -72,7 +72,7 @@ public record EngineConfig(
                 TimerSettings.DEFAULT);
     }
 
-    /** The same node, that signs its records with this key. */
+    /** Returns a copy that signs its records with this key. */
     public EngineConfig signingRecordsWith(NodeKey key) {
         return new EngineConfig(
                 nodeId,
@@ -90,7 +90,7 @@ public record EngineConfig(
                 timers);
     }
 
-    /** The same node under another name. */
+    /** Returns a copy with another node id. */
     public EngineConfig named(String other) {
         return new EngineConfig(
                 other,
@@ -108,7 +108,7 @@ public record EngineConfig(
                 timers);
     }
 
-    /** The same node, that keeps in this folder what belongs to its database. */
+    /** Returns a copy that stores the state accompanying its database in this directory. */
     public EngineConfig keepingIn(Path folder) {
         return new EngineConfig(
                 nodeId,
@@ -126,7 +126,7 @@ public record EngineConfig(
                 timers);
     }
 
-    /** The same node, that takes a snapshot each time the ledger has so many leaves more; for trials. */
+    /** Returns a copy that takes a snapshot every {@code leaves} leaves. For tests. */
     public EngineConfig snapshottingEach(long leaves) {
         return new EngineConfig(
                 nodeId,
@@ -144,7 +144,7 @@ public record EngineConfig(
                 timers);
     }
 
-    /** The same node, that sends notices through these channels. */
+    /** Returns a copy that sends notifications through these channels. */
     public EngineConfig notifying(List<NoticeChannel> ways) {
         return new EngineConfig(
                 nodeId,
@@ -162,7 +162,7 @@ public record EngineConfig(
                 timers);
     }
 
-    /** The same node, that takes in documents by these rules. */
+    /** Returns a copy with this document policy. */
     public EngineConfig taking(DocumentRules rules) {
         return new EngineConfig(
                 nodeId,
@@ -180,7 +180,7 @@ public record EngineConfig(
                 timers);
     }
 
-    /** The same node, on which one analyst may deploy alone, or may not. */
+    /** Returns a copy that allows or forbids deployment by a single analyst. */
     public EngineConfig deployingDirectly(boolean allowed) {
         return new EngineConfig(
                 nodeId,
@@ -216,7 +216,7 @@ public record EngineConfig(
                 intervals);
     }
 
-    /** The same node, for the engine of one shard: a further one has a folder, or a schema, of its own. */
+    /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
     public EngineConfig ofShard(String name) {
         if (!name.matches(Shards.NAME)) {
             throw new IllegalArgumentException("invalid shard name '" + name + "'");
@@ -244,34 +244,34 @@ public record EngineConfig(
                 timers);
     }
 
-    /** How the office counts days; empty if none of its services starts clocks. */
+    /** Returns the office's business calendar; empty if no service starts legal clocks. */
     public Optional<Counting> counting() {
         return services.stream().flatMap(service -> service.counting().stream()).findFirst();
     }
 
-    /** Where it keeps what belongs to its database; empty if that stays in memory. */
+    /** Returns the directory for state stored alongside the database; empty if that state is held in memory. */
     public Optional<Path> stateFolder() {
         return keptIn.or(() -> database instanceof Database.H2 h2 ? Optional.of(h2.folder()) : Optional.empty());
     }
 
-    /** Where a node keeps its rows. */
+    /** The database of a node. */
     public sealed interface Database {
 
-        /** An H2 database in files of this folder; needs no server. */
+        /** An embedded H2 database stored in a directory. */
         record H2(Path folder) implements Database {}
 
-        /** An H2 database in memory, gone when it is closed; for an engine that is thrown away. */
+        /** An in-memory H2 database that is discarded on close. Used by sandbox engines. */
         record Memory() implements Database {}
 
         /**
-         * A PostgreSQL database, 15 or newer, that no other node uses. The password is never written to logs or records;
-         * the address is, so it holds none.
+         * A PostgreSQL database, version 15 or later, used only by this node. The password is never written to logs or
+         * records. The URL is, so it must not contain a password.
          *
-         * @param schema of a further shard, which is made if it is missing; empty for the main one
+         * @param schema the schema of an additional shard, created if missing; empty for the main shard
          */
         record Postgres(String url, String user, String password, String schema) implements Database {
 
-            /** @throws Unusable if the address is none of PostgreSQL's, or holds a password */
+            /** @throws Unusable if the URL is not a PostgreSQL URL or contains a password */
             public Postgres {
                 if (!url.startsWith("jdbc:postgresql:")) {
                     throw new Unusable("The database URL must start with jdbc:postgresql:. Nothing was started.");
@@ -282,7 +282,7 @@ public record EngineConfig(
                 }
             }
 
-            /** Of the main shard. */
+            /** Creates the configuration for the main shard. */
             public Postgres(String url, String user, String password) {
                 this(url, user, password, "");
             }
@@ -298,7 +298,7 @@ public record EngineConfig(
             }
         }
 
-        /** The database cannot be used as it was named; the message tells an operator why and what to do. */
+        /** Thrown if the configured database cannot be used. The message gives the operator the cause and the fix. */
         final class Unusable extends RuntimeException {
             private static final long serialVersionUID = 1;
 

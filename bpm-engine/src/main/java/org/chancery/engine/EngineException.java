@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A refusal of the engine. Unless it is {@link UnknownOutcome}, nothing was changed. Screens show the text that the
- * message bundle {@code org.chancery.engine.messages} holds under {@link #code()}, filled with {@link #details()}.
+ * An error reported by the engine. Unless it is {@link UnknownOutcome}, nothing was changed. The UI shows the message
+ * for {@link #code()} from the bundle {@code org.chancery.engine.messages}, formatted with {@link #details()}.
  */
 public abstract sealed class EngineException extends RuntimeException {
 
@@ -31,14 +31,14 @@ public abstract sealed class EngineException extends RuntimeException {
         return details;
     }
 
-    /** No majority of the ledger's voters answers. Nothing was changed; try again later. */
+    /** No majority of the ledger's voters is reachable. Nothing was changed; retry later. */
     public static final class NoQuorum extends EngineException {
         public NoQuorum(Throwable cause) {
             super("no-quorum", Map.of(), cause);
         }
     }
 
-    /** The node is replaying, or the decision rested on a state that is no longer current. Try again. */
+    /** The node is replaying, or the command was based on stale state. Retry. */
     public static final class NotCurrent extends EngineException {
 
         private static final String NO_DATABASE = "no-database";
@@ -52,62 +52,64 @@ public abstract sealed class EngineException extends RuntimeException {
         }
 
         /**
-         * This node's database does not answer. What was asked last may have taken effect before it went away: look
-         * again, then repeat what is not there.
+         * This node's database is unreachable. The last request may have taken effect before the failure, so check the
+         * state before retrying.
          */
         public static NotCurrent noDatabase(Throwable cause) {
             return new NotCurrent(NO_DATABASE, cause);
         }
 
-        /** Whether it is the database that does not answer. */
+        /** Returns whether the cause is an unreachable database. */
         public boolean ofDatabase() {
             return code().equals(NO_DATABASE);
         }
     }
 
-    /** The disk is nearly full. Nothing was changed; it goes on by itself once there is room. */
+    /** The disk is nearly full. Nothing was changed; writes resume automatically once space is available. */
     public static final class DiskFull extends EngineException {
         public DiskFull(Throwable cause) {
             super("disk-full", Map.of(), cause);
         }
     }
 
-    /** This node's database does not agree with the ledger, so it records nothing. Nothing was changed; use another. */
+    /**
+     * This node's database has diverged from the ledger, so it rejects writes. Nothing was changed; use another node.
+     */
     public static final class Diverged extends EngineException {
         public Diverged(Throwable cause) {
             super("diverged", Map.of(), cause);
         }
     }
 
-    /** Whether the act took effect is not known yet; look at the case before repeating it. */
+    /** The command may or may not have taken effect. Check the case before retrying. */
     public static final class UnknownOutcome extends EngineException {
         public UnknownOutcome(UUID recordId, Throwable cause) {
             super("unknown-outcome", Map.of("record", RecordId.text(recordId)), cause);
         }
     }
 
-    /** This person may not do this. {@code code} says which rule refused. */
+    /** The user may not perform the operation. {@code code} identifies the rule that rejected it. */
     public static final class NotPermitted extends EngineException {
         public NotPermitted(String code, Map<String, Object> details) {
             super(code, details, null);
         }
     }
 
-    /** Somebody else was faster; details name {@code by} (a person id) and {@code at} where known. */
+    /** Another user acted first. The details contain {@code by} (a person id) and {@code at} if known. */
     public static final class AlreadyDone extends EngineException {
         public AlreadyDone(String code, Map<String, Object> details) {
             super(code, details, null);
         }
     }
 
-    /** There is no such thing, or this person may not know of it. */
+    /** The resource does not exist or is not visible to the user. */
     public static final class NotFound extends EngineException {
         public NotFound(String what, String id) {
             super("not-found", Map.of("what", what, "id", id), null);
         }
     }
 
-    /** What was entered is not acceptable; each problem names its field. */
+    /** The input is invalid. Each problem identifies its field. */
     public static final class InvalidInput extends EngineException {
         private final transient List<Problem> problems;
 
@@ -121,16 +123,16 @@ public abstract sealed class EngineException extends RuntimeException {
         }
 
         /**
-         * One problem of one field.
+         * A validation error in one field.
          *
-         * @param field the field's key; empty for the form as a whole
-         * @param code key of the text in the message bundle
-         * @param details values for the text
+         * @param field the field key; empty for the whole form
+         * @param code the message bundle key
+         * @param details the message arguments
          */
         public record Problem(String field, String code, Map<String, Object> details) {}
     }
 
-    /** A model was refused at deployment; each finding names its element. */
+    /** A model was rejected at deployment. Each finding identifies its element. */
     public static final class ModelRefused extends EngineException {
         private final transient List<Finding> findings;
 
@@ -144,23 +146,23 @@ public abstract sealed class EngineException extends RuntimeException {
         }
 
         /**
-         * One reason for a refusal.
+         * One reason for rejecting a model.
          *
-         * @param resource file name of the model
-         * @param element id of the element; empty if the file as a whole is meant
-         * @param code key of the text in the message bundle, e.g. {@code model.script}
-         * @param details values for the text
+         * @param resource the model's file name
+         * @param element the element id; empty for the whole file
+         * @param code the message bundle key, e.g. {@code model.script}
+         * @param details the message arguments
          */
         public record Finding(String resource, String element, String code, Map<String, Object> details) {}
     }
 
     /**
-     * The act failed inside the engine; nothing was changed. What failed is for the log alone: a database quotes its
-     * statements and the values in them, so neither {@link #code()} nor {@link #details()} tell of it.
+     * The command failed inside the engine; nothing was changed. The cause is only logged and appears in neither
+     * {@link #code()} nor {@link #details()}, because database errors quote statements and their values.
      */
     public static final class Failed extends EngineException {
 
-        /** @param what for the log: what could not be done, with the machine's own words */
+        /** @param what for the log: the failed operation and the underlying error message */
         public Failed(String what, Throwable cause) {
             super("failed", Map.of(), "failed: " + what, cause);
         }
@@ -169,12 +171,12 @@ public abstract sealed class EngineException extends RuntimeException {
             super(code, Map.of(), cause);
         }
 
-        /** A step that runs by itself failed. Which exception it was, and where, is for the log alone. */
+        /** An automated step failed. The exception and its location are only logged. */
         public static Failed ofWork(Throwable cause) {
             return new Failed(cause, "work-failed");
         }
 
-        /** One act would change more than a record of the ledger can hold; trying again cannot succeed. */
+        /** The command's changes exceed the maximum size of a ledger record. Retrying cannot succeed. */
         public static Failed tooLarge(Throwable cause) {
             return new Failed(cause, "record-too-large");
         }

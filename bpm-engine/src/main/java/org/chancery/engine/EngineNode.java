@@ -54,8 +54,8 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * The engine of one node, assembled: database, gate, keeper, process engine and the faces above it. The only place in
- * this module that knows all of them.
+ * Assembles one node's engine: database, commit gate, recovery, process engine and services. This is the only class in
+ * the module that depends on all of them.
  */
 public final class EngineNode implements Engine {
 
@@ -146,17 +146,17 @@ public final class EngineNode implements Engine {
     }
 
     /**
-     * Starts a node: brings its database to the ledger's head, rebuilding it if it is missing or damaged, opens the
-     * gate and deploys the services that are new or changed. Times are UTC from here on in the whole JVM.
+     * Starts a node. Brings the database up to the ledger head, rebuilding it if missing or damaged, opens the commit
+     * gate and deploys new or changed services. Sets the JVM's default time zone to UTC.
      *
-     * @throws EngineException.NoQuorum if no leader was found in half a minute
-     * @throws org.chancery.engine.replay.Divergence if the database does not hold what the ledger says
+     * @throws EngineException.NoQuorum if no leader is found within 30 seconds
+     * @throws org.chancery.engine.replay.Divergence if the database does not match the ledger
      */
     public static Engine start(EngineConfig config, Ledger ledger, PersonKeys keys) {
         return start(config, ledger, keys, GateSteps.NONE);
     }
 
-    /** As above, telling {@code steps} where each commit stands; for fault runs. */
+    /** Starts a node that reports each commit stage to the given failpoints. For fault injection tests. */
     public static Engine start(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps) {
         return start(config, ledger, keys, steps, OwnShard.alone(config.clock()));
     }
@@ -167,35 +167,35 @@ public final class EngineNode implements Engine {
     }
 
     /**
-     * Compares the database of a node that does not run, as it lies, with the ledger, and changes neither.
+     * Compares a stopped node's database with the ledger without changing either.
      *
      * @throws org.chancery.engine.replay.Divergence if the ledger itself cannot be replayed
-     * @throws org.chancery.ledger.LedgerException if the ledger or the keys of persons cannot be read
+     * @throws org.chancery.ledger.LedgerException if the ledger or the subject keys cannot be read
      */
     public static StoppedAudit auditStopped(EngineConfig.Database database, Ledger ledger, PersonKeys keys) {
         return new AuditRun(ledger, keys).ofStopped(database);
     }
 
     /**
-     * Restores rows of the database of a node that does not run. The ledger tells of it at the next start.
+     * Restores rows in a stopped node's database. The repair is recorded in the ledger at the next start.
      *
-     * @param ground stands in the ledger for ever, in clear
+     * @param ground stored permanently in the ledger as plaintext
      */
     public static StoppedRepair repairStopped(EngineConfig config, Ledger ledger, String ground) {
         return new DatabaseRepair(config, ledger).make(PublicGround.inForm(ground));
     }
 
     /**
-     * Judges every case of a ledger a second time, from its public records; no engine runs and nothing is added.
+     * Checks every case in a ledger for conformance, using its public records. Starts no engine and writes nothing.
      *
-     * @param locale of the remarks: Chinese, or else English
-     * @param clock of this machine: nothing is overdue before its time has come here too
+     * @param locale language of the findings: Chinese, otherwise English
+     * @param clock the local clock; nothing is reported overdue until it is also due by this clock
      */
     public static ConformanceReport conformance(Ledger ledger, Locale locale, InstantSource clock) {
         return new ConformanceRun(ledger, locale, clock).report();
     }
 
-    /** A second opinion for a witness on whose machine no engine runs. */
+    /** Creates a conformance checker for a witness that runs without an engine. */
     public static Judge judge(Judges.Models models) {
         return new LedgerJudge(models::byHash);
     }
@@ -217,13 +217,13 @@ public final class EngineNode implements Engine {
                 shard.name(), transactions, faces.models(), ledger, this::open, gate.held()::below, desks.registry());
     }
 
-    /** Serves what there is; what a start would write waits until the gate opens. */
+    /** Returns whether the node only serves reads, so start-up writes must wait until the gate opens. */
     private static boolean standsBy(Availability now) {
         return now == Availability.STANDBY || now == Availability.DISK_FULL;
     }
 
     private Optional<StateHash> reached() {
-        return Optional.ofNullable(integrity).flatMap(IntegrityDesk::reached); // rounds may begin before it is there
+        return Optional.ofNullable(integrity).flatMap(IntegrityDesk::reached); // background tasks may start before the field is set
     }
 
     private Optional<PrivatePart> open(Leaf leaf) {
@@ -309,7 +309,7 @@ public final class EngineNode implements Engine {
         return opinions.heard(new LedgerJudge(this::model, clock));
     }
 
-    /** The ledger of a standby is ahead of its database: what a record names may be on its way there. */
+    /** Finds a model, waiting for replay if needed, because a standby's database can lag behind its ledger. */
     private Optional<byte[]> model(String sha256) {
         return models().byHash(sha256).or(() -> {
             if (ledger.members().isEmpty()) {
@@ -367,7 +367,7 @@ public final class EngineNode implements Engine {
         gate.onCommit(listener);
     }
 
-    /** Told when rows of the database turn out to have been wrong. */
+    /** Registers a listener that is called when database rows are found to have been wrong. */
     void onForget(Runnable memory) {
         gate.onForget(memory);
     }
@@ -377,7 +377,7 @@ public final class EngineNode implements Engine {
         faces.rounds().runAndWait();
     }
 
-    /** The process engine itself, for the REST address; everything done with it passes the gate too. */
+    /** Returns the process engine, for the REST endpoint. Its transactions also pass through the commit gate. */
     public ProcessEngine processEngine() {
         return engine;
     }
@@ -386,7 +386,7 @@ public final class EngineNode implements Engine {
     public void close() {
         integrity.close();
         keeper.giveLead();
-        keeper.close(); // first: it would start the jobs of a closed engine
+        keeper.close(); // close first, or it could start jobs on a closed engine
         shard.copies().remove(shard.name());
         closeEngine();
         NodeDatabase.close(database);

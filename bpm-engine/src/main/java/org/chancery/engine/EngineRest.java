@@ -10,14 +10,15 @@ import org.chancery.engine.rest.RestShard;
 import org.chancery.engine.rest.RestShards;
 
 /**
- * The parts that a servlet container needs to serve Operaton's REST API at {@code /engine-rest/*}: register the servlet
- * and, for the same addresses, the filter, both with asynchronous support, and the listener. The container's own
- * security must run before them and enter {@link org.chancery.engine.identity.Acting#as} with the caller's actor around
- * the chain; without an actor the filter answers 401. One node per JVM can be served.
+ * The components that a servlet container needs to serve Operaton's REST API at {@code /engine-rest/*}. Register the
+ * listener, and map the servlet and the filter to the same URLs with async support. The container's security must run
+ * first and wrap the chain in {@link org.chancery.engine.identity.Acting#as} with the caller's actor; without an actor
+ * the filter returns 401. Only one node per JVM can be served.
  *
  * @param servlet Operaton's resources
- * @param filter who may do what; see {@link org.chancery.engine.rest.RestPolicy} for what is refused on purpose
- * @param listener must be told of the context's start and end: workers that wait for work are let go then
+ * @param filter enforces authorisation; see {@link org.chancery.engine.rest.RestPolicy} for deliberately blocked
+ *     operations
+ * @param listener must receive the context's start and stop events, so that long-polling workers are released
  */
 public record EngineRest(Servlet servlet, Filter filter, ServletContextListener listener) {
 
@@ -31,19 +32,19 @@ public record EngineRest(Servlet servlet, Filter filter, ServletContextListener 
     }
 
     /**
-     * Name of the shard that an address means, whether there is such a shard or not.
+     * Returns the shard name that a path refers to, whether or not the shard exists.
      *
-     * @param path below {@code /engine-rest}, decoded
+     * @param path the decoded path below {@code /engine-rest}
      */
     public static String shardAt(String path) {
         return RestAddress.of(path).shard();
     }
 
     /**
-     * Whether any node of a cluster can take a call: filings and acts on tasks find the leader by themselves, and act once
-     * whoever leads meanwhile.
+     * Returns whether any node can accept the request. Applications and task commands are forwarded to the leader and
+     * execute exactly once, even across a leader change.
      *
-     * @param path below {@code /engine-rest}, decoded
+     * @param path the decoded path below {@code /engine-rest}
      */
     public static boolean findsLeader(String method, String path) {
         return RestActs.goesToFaces(method, RestAddress.of(path));

@@ -7,134 +7,144 @@ import java.util.Set;
 import org.chancery.ledger.Receipt;
 
 /**
- * Erasure of persons: their keys are destroyed on every voter, so that nothing that was sealed under them can be read
- * again, in the database, the ledger and copies of either; every proof stays valid.
+ * Erases personal data by destroying the subject's keys on every voter. Data encrypted with those keys becomes
+ * unreadable in the database, the ledger and all copies, while every proof stays valid.
  *
- * <p>It cannot be undone, so it takes two persons. A data officer, or the applicant for their own key, requests it with
- * its ground; another data officer confirms. Neither may be the case's applicant, unless they ask for their own key.
- * What becomes of it is told by records of the case: {@code erasure-requested}, {@code erasure-declined}, {@code
- * erasure-confirmed}, and {@code erased} once the keys are destroyed.
+ * <p>Erasure is irreversible, so it needs two people. A data officer, or the applicant for their own key, requests it
+ * with a legal basis, and another data officer confirms it. Neither may be the case's applicant, except when requesting
+ * erasure of their own key. Progress is recorded on the case as {@code erasure-requested}, {@code erasure-declined},
+ * {@code erasure-confirmed} and, once the keys are destroyed, {@code erased}.
  *
- * <p>Once it is confirmed it is carried out, if need be after a restart: a node that fails in between goes on with it as
- * soon as it can write again.
+ * <p>A confirmed erasure survives restarts: a node that fails midway resumes it as soon as it can write again.
  */
 public interface Erasures {
 
-    /** Whom a case holds personal fields of, and its applicant if it has papers, in no order; for data officers. */
+    /**
+     * Returns the subjects of the case's personal fields, plus the applicant if the case has documents, in no
+     * particular order. Restricted to data officers.
+     */
     List<Person> persons(Actor actor, String caseNumber);
 
     /**
-     * What speaks against erasing this person now. The applicant's key seals what all their cases say of them, so all of
-     * these may hold.
+     * Returns the holds that currently prevent erasing this person. An applicant's key is shared by all their cases, so
+     * any of them may impose a hold.
      */
     List<Hold> holds(Actor actor, String caseNumber, String personId);
 
     /**
-     * The documents and comments of the cases concerned that can be read now, and which of them would go with this person;
-     * case by case, oldest first. For data officers, who are not told what they say.
+     * Returns the readable documents and comments of the affected cases, and whether the erasure would make each
+     * unreadable. Grouped by case, oldest first. Restricted to data officers; content is not disclosed.
      */
     List<Paper> papers(Actor actor, String caseNumber, String personId);
 
     /**
      * Requests an erasure.
      *
-     * @param personId as {@link #persons} names it; an applicant may name themself only
-     * @param despiteHolds whether whatever holds now is to be set aside; an applicant's own request waits for it instead
-     * @return the erasure's id
-     * @throws EngineException.NotPermitted {@code erasure.held} if something holds and is not to be set aside; details
-     *     name the {@code cases}
+     * @param personId an id from {@link #persons}; applicants may only specify themselves
+     * @param despiteHolds whether to override the current holds; an applicant's own request waits for them to end
+     *     instead
+     * @return the erasure id
+     * @throws EngineException.NotPermitted {@code erasure.held} if a hold applies and is not overridden; the details
+     *     list the {@code cases}
      */
     String request(Actor actor, String caseNumber, String personId, Ground ground, boolean despiteHolds);
 
-    /** Takes a request back, as the one who made it, or declines it, as a data officer who is not the case's applicant. */
+    /** Withdraws a request (as its requester) or declines it (as a data officer who is not the applicant). */
     void decline(Actor actor, String erasureId);
 
     /**
-     * Confirms a request that somebody else made, and carries it out: keys are resolved now, those of emptied places of
-     * the person's list among them. Takes up to ten seconds longer where a voter is slow.
+     * Confirms another user's request and executes it. Keys are resolved now and include those of entries removed from
+     * the person's list. Takes up to ten seconds longer if a voter is slow.
      *
-     * @return as it stands then: {@link State#ERASED}, or {@link State#CONFIRMED} if no quorum could destroy the keys yet
-     * @throws EngineException.NotPermitted {@code erasure.held} if something holds that the request did not set aside, a
-     *     case that was filed after it among them
+     * @return the erasure in state {@link State#ERASED}, or {@link State#CONFIRMED} if no quorum has destroyed the keys
+     *     yet
+     * @throws EngineException.NotPermitted {@code erasure.held} if a hold applies that the request did not override,
+     *     including a case submitted after the request
      */
     Erasure confirm(Actor actor, String erasureId);
 
-    /** All erasures for data officers, those of their own for others; those that wait for a decision
-     * first, then newest first, at most 500. */
+    /**
+     * Lists up to 500 erasures, undecided ones first, then newest first. Data officers see all of them; other users see
+     * their own.
+     */
     List<Erasure> list(Actor actor);
 
     /**
-     * The certificate: the receipt of the case's newest record that the keys are erased. The record names case, keys,
-     * ground and who requested and confirmed it by pseudonyms, and which voters have destroyed their copies. For data
-     * officers, who requested it, and the case's applicant.
+     * Returns the erasure certificate: the receipt for the case's latest record that the keys are erased. The record
+     * contains the legal basis, pseudonyms of the case, keys, requester and confirmer, and the voters that have
+     * destroyed their copies. Restricted to data officers, the requester and the applicant.
      *
-     * @throws EngineException.NotFound as long as it is not carried out
+     * @throws EngineException.NotFound if the erasure has not been executed yet
      */
     Receipt certificate(Actor actor, String erasureId);
 
-    /** On what ground; public. Personal Information Protection Law of the PRC, Art 47, and its section in ADR 0006. */
+    /**
+     * The public legal basis of an erasure. See Art 47 of the Personal Information Protection Law of the PRC, and ADR
+     * 0006.
+     */
     enum Ground {
-        /** The person asks for it, and what it was processed for is done. */
+        /** The person requests erasure and the purpose of processing has been fulfilled. */
         PERSON_REQUEST,
-        /** The person took back the consent on which it was processed. */
+        /** The person withdrew their consent to processing. */
         CONSENT_WITHDRAWN,
-        /** The time for which it has to be kept is over; refused while it is not, or the model states none. */
+        /** The retention period has ended. Rejected if it has not, or if the model defines none. */
         RETENTION_ENDED,
-        /** It should not have been processed. */
+        /** The data should not have been processed. */
         UNLAWFUL_PROCESSING,
-        /** A court or an authority above orders it. */
+        /** A court or higher authority ordered the erasure. */
         COURT_ORDER
     }
 
-    /** Where an erasure stands. */
+    /** The state of an erasure. */
     enum State {
         REQUESTED,
         DECLINED,
-        /** Decided; the keys are about to be destroyed. */
+        /** Confirmed; the keys are about to be destroyed. */
         CONFIRMED,
         /** The keys are destroyed on a quorum of the voters. */
         ERASED
     }
 
     /**
-     * Somebody whom a case holds personal fields of.
+     * A person whose personal fields a case contains.
      *
-     * @param id under which the person keys know them; says nothing of who it is
-     * @param applicant whether it is the applicant, whose key all their cases share
-     * @param former whether it was somebody of a list who was taken off it; erased with whoever else of the list is
+     * @param id the opaque id in the subject key store
+     * @param applicant whether this is the applicant, whose key is shared by all their cases
+     * @param former whether the person was removed from a list; they are erased together with any other member of that
+     *     list
      * @param erased whether their key was erased
-     * @param fields what is kept under that key; of entries of lists what tells them apart is shown, but no number as
-     *     long as those of telephones and identity documents; all others are hidden
+     * @param fields the fields encrypted with that key. List entries show their distinguishing values, except numbers
+     *     as long as telephone or identity numbers; all other values are hidden
      */
     record Person(String id, boolean applicant, boolean former, boolean erased, List<Cases.Field> fields) {}
 
     /**
-     * A document or a comment before an erasure.
+     * A document or comment that an erasure may affect.
      *
      * @param by person id
-     * @param goes whether it could not be read afterwards
+     * @param goes whether it would be unreadable after the erasure
      */
     record Paper(String caseNumber, Kind kind, String by, String organisation, Instant at, boolean goes) {
 
-        /** Which of the two. */
+        /** The type of the item. */
         public enum Kind {
             DOCUMENT,
             COMMENT
         }
     }
 
-    /** Why something has to be kept. */
+    /** The reason data must be retained. */
     enum HoldKind {
         /** The case is running. */
         OPEN_CASE,
-        /** The model's {@code retentionDays} after the end of the case are not over. */
+        /** The model's {@code retentionDays} have not elapsed since the case ended. */
         RETENTION
     }
 
-    /** @param until when it ends; empty if nobody knows yet */
+    /** @param until when the hold ends; empty if not yet known */
     record Hold(HoldKind kind, String caseNumber, Optional<Instant> until) {}
 
-    /** How an erasure has gone so far, whatever it erases. */
+    /** The progress of an erasure of any kind. */
     sealed interface Course permits Erasure, Households.Erasure {
 
         String id();
@@ -143,31 +153,31 @@ public interface Erasures {
 
         State state();
 
-        /** Person id. */
+        /** Returns the requester's person id. */
         String requestedBy();
 
         Instant requestedAt();
 
-        /** Person id of who confirmed or declined; empty before. */
+        /** Returns the id of the user who confirmed or declined; empty while undecided. */
         String decidedBy();
 
         Optional<Instant> decidedAt();
 
         Optional<Instant> erasedAt();
 
-        /** Voters of which no file holds the keys any more. */
+        /** Returns the voters that have removed the keys from all their files. */
         List<String> purged();
 
-        /** Voters that had yet to destroy their copies, because they were away or slow. */
+        /** Returns the voters that had not yet destroyed their copies because they were offline or slow. */
         List<String> pending();
     }
 
     /**
-     * One erasure in one case.
+     * An erasure in one case.
      *
-     * @param person whose erasure was requested, see {@link Person#id}
-     * @param keys all that are erased with it; empty before it is confirmed
-     * @param despite what it set aside
+     * @param person the person to erase; see {@link Person#id}
+     * @param keys all keys that it erases; empty until confirmed
+     * @param despite the kinds of hold that it overrides
      */
     record Erasure(
             String id,

@@ -3,23 +3,20 @@ package org.chancery.engine;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** A named check of one form field, e.g. {@code citizen-id}. */
+/** A named validator for a form field, e.g. {@code citizen-id}. */
 @FunctionalInterface
 public interface FieldCheck {
 
-    /**
-     * The one way in which this value is written, which is checked and kept: without white space around it, unless the
-     * check knows more.
-     */
+    /** Returns the canonical form that is validated and stored. By default, strips surrounding white space. */
     default String kept(String entered) {
         return entered.strip();
     }
 
-    /** The same check by another clock, such as a scenario's. One that asks what day it is has to answer anew. */
+    /** Returns this validator using another clock, such as a scenario's. Date-dependent ones must override it. */
     default FieldCheck by(InstantSource clock) {
         return this;
     }
 
-    /** @return the message code of what is wrong, or empty if the value is acceptable */
+    /** @return the error's message code, or empty if the value is valid */
     Optional<String> problem(String value);
 }

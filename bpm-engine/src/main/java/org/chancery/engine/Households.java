@@ -8,23 +8,23 @@ import org.chancery.engine.Erasures.State;
 import org.chancery.ledger.Receipt;
 
 /**
- * The households that devices have had, and the erasure of what a device reported of one of them (ADR 0056). The engine
- * knows of a household only its place in the row; which devices are in dwellings, the twin knows.
+ * Manages device tenancies and the erasure of a tenancy's readings (ADR 0056). The engine knows a household only by its
+ * sequence number; the twin knows which devices are in dwellings.
  *
- * <p>An erasure goes as {@linkplain Erasures that of a person} does: one data officer requests it, another confirms, the
- * key is destroyed, a record tells so. Records commit to device and tenancy, and tell neither. Thread-safe; errors are
- * {@link EngineException}s.
+ * <p>Erasure works like {@linkplain Erasures that of a person}: one data officer requests it, another confirms, the key
+ * is destroyed and this is recorded. Records commit to the device and tenancy without disclosing them. Thread-safe;
+ * methods throw {@link EngineException}.
  */
 public interface Households extends HouseholdKeys {
 
     /**
-     * One household at one device.
+     * One household's use of a device.
      *
-     * @param number from 1
-     * @param since empty for the first
-     * @param until empty for the present one
+     * @param number starts at 1
+     * @param since empty for the first tenancy
+     * @param until empty for the current tenancy
      * @param erased whether its key is destroyed
-     * @param erasure id of the one that was requested and not declined; told to data officers only
+     * @param erasure id of a requested erasure that was not declined; returned only to data officers
      */
     record Tenancy(
             int number, Optional<Instant> since, Optional<Instant> until, boolean erased, Optional<String> erasure) {}
@@ -52,52 +52,52 @@ public interface Households extends HouseholdKeys {
     }
 
     /**
-     * The present one first; none if no such device was ever enrolled. For administrators, city operators, auditors and
-     * data officers.
+     * Returns a device's tenancies, current first; empty if the device was never enrolled. Restricted to
+     * administrators, city operators, auditors and data officers.
      */
     List<Tenancy> tenancies(Actor actor, String device);
 
     /**
-     * A new household moves in: what the device reports from now on is sealed under another key. For administrators, city
+     * Starts a new tenancy, so that later readings are encrypted with a new key. Restricted to administrators, city
      * operators and data officers.
      *
-     * @param ending the tenancy that ends, so that two who enter the same move make one
-     * @throws EngineException.AlreadyDone if it has ended before
+     * @param ending the tenancy that ends; prevents two users from recording the same move twice
+     * @throws EngineException.AlreadyDone if that tenancy has already ended
      */
     @Changes
     void moveIn(Actor actor, String device, int ending);
 
     /**
-     * Requests the erasure of a tenancy, as a data officer.
+     * Requests the erasure of a tenancy. Restricted to data officers.
      *
-     * @param ground not {@link Ground#RETENTION_ENDED}: nothing states how long readings are kept
-     * @return the erasure's id
+     * @param ground must not be {@link Ground#RETENTION_ENDED}, because readings have no defined retention period
+     * @return the erasure id
      */
     @Changes
     String request(Actor actor, String device, int tenancy, Ground ground);
 
-    /** Takes a request back, or declines it, as a data officer. */
+    /** Withdraws or declines a request. Restricted to data officers. */
     @Changes
     void decline(Actor actor, String erasureId);
 
     /**
-     * Confirms the request of another data officer. If the tenancy is the present one, the next begins by the same record.
-     * Then it is carried out, as by {@link Erasures#confirm}: what is left of that, the leader does by itself.
+     * Confirms another data officer's request. If the tenancy is current, the same record starts the next one. The
+     * erasure then runs as in {@link Erasures#confirm}, and the leader finishes any remaining steps automatically.
      */
     @Changes
     void confirm(Actor actor, String erasureId);
 
-    /** For data officers. */
+    /** Finds an erasure. Restricted to data officers. */
     Optional<Erasure> erasure(Actor actor, String erasureId);
 
-    /** For data officers: those that wait for a decision first, then newest first, at most 500. */
+    /** Lists up to 500 erasures, undecided ones first, then newest first. Restricted to data officers. */
     List<Erasure> erasures(Actor actor);
 
     /**
-     * For data officers: the receipt of the newest record that the key is destroyed. It discloses device and tenancy to
-     * whoever holds it.
+     * Returns the receipt for the latest record that the key is destroyed. It discloses the device and tenancy to its
+     * holder. Restricted to data officers.
      *
-     * @throws EngineException.NotFound as long as it is not carried out
+     * @throws EngineException.NotFound if the erasure has not been executed yet
      */
     Receipt certificate(Actor actor, String erasureId);
 }

@@ -9,128 +9,129 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What waits for somebody: lists, filters, search, the next task, and acts on many tasks at once (ADR 0031).
+ * Provides a user's task inbox: lists, filters, search, the next task and bulk operations (ADR 0031).
  *
- * <p>Every list holds only open tasks that fall to this person, or to somebody they stand in for. It shows all that was
- * committed at this node before it was asked for. Whoever acts on it meets the same guards as in {@link Tasks}.
+ * <p>Lists contain only open tasks available to the user or to a colleague they substitute for. They reflect everything
+ * committed on this node before the call. Commands are subject to the same checks as in {@link Tasks}.
  */
 public interface Inboxes {
 
-    /** As many filters as one person may save. */
+    /** Maximum number of saved filters per user. */
     int MOST_SAVED = 20;
 
-    /** Of a saved filter's name, in characters. */
+    /** Maximum length of a saved filter's name, in characters. */
     int LONGEST_NAME = 60;
 
-    /** As many cases as a search answers with. */
+    /** Maximum number of cases returned by a search. */
     int MOST_FOUND = 20;
 
-    /** @param offset how many rows come before the page */
+    /** @param offset the number of rows to skip */
     Page page(Actor actor, Filter filter, Sort sort, int offset, int limit);
 
-    /** How many tasks match each of these filters, exactly. */
+    /** Returns the exact number of tasks matching each filter. */
     List<Integer> counts(Actor actor, List<Filter> filters);
 
-    /** The ids of all tasks that match: by them a screen tells what came and went. */
+    /** Returns the ids of all matching tasks, from which the UI detects added and removed tasks. */
     TaskIds ids(Actor actor, Filter filter);
 
-    /** Those of these tasks that are open and this person's to see, in no order. */
+    /** Returns those of the given tasks that are open and visible to the user, in no particular order. */
     List<Row> rows(Actor actor, Set<String> taskIds);
 
     /**
-     * Cases that this person may open, ended ones and those that lie with others too, newest first: by their number, the
-     * id of their process instance or of a task, or the whole of a public text field that this person may know of. Never
-     * by a personal field. Blanks, hyphens, case and width of letters do not count.
+     * Searches the cases that the user may open, newest first, including ended ones and those handled by others.
+     * Matches a case number, a process instance or task id, or the whole value of a public text field visible to the
+     * user; never a personal field. Ignores spaces, hyphens, letter case and character width.
      *
-     * @return at most {@link #MOST_FOUND}, from among the newest 500 of each shard that have the text
+     * @return at most {@link #MOST_FOUND} cases, from the newest 500 matches in each shard
      */
     List<Cases.Summary> cases(Actor actor, String search);
 
-    /** What this person's tasks can be filtered and sorted by at present. */
+    /** Returns the filter and sort options that currently apply to the user's tasks. */
     Choices choices(Actor actor);
 
     /**
-     * Gives this person the first task of a list in the order {@link Sort#URGENCY} that is free or theirs already, and
-     * claims it. Of two who ask at once each gets another one. What a guard refuses them is passed over.
+     * Claims the first task in {@link Sort#URGENCY} order that is unassigned or already the user's. Concurrent callers
+     * get different tasks. Tasks that the user may not claim are skipped.
      *
-     * @param except id of a task to pass over, such as the one they have open; empty for none
-     * @return empty if there is none
+     * @param except id of a task to skip, such as the one currently open; empty for none
+     * @return empty if no task is available
      */
     default Optional<Next> next(Actor actor, Filter filter, String except) {
         return NextTask.take(this, actor, filter, except);
     }
 
-    /** Whether a task is open and this person's to do, and no duty of two persons bars them from it. */
+    /** Returns whether a task is open, available to the user and not excluded by separation of duties. */
     boolean mayTake(Actor actor, String taskId);
 
     /**
-     * Gives one task another holder, by {@link Tasks#claim}, {@link Tasks#release}, {@link Duties#assign} or {@link
-     * Duties#delegate}, and with their refusals. A {@link Bulk} is a row of these.
+     * Changes a task's assignee using {@link Tasks#claim}, {@link Tasks#release}, {@link Duties#assign} or
+     * {@link Duties#delegate}, with the same errors. A {@link Bulk} is a sequence of moves.
      *
-     * @throws EngineException.AlreadyDone if its holder is no longer the one that the move starts from
+     * @throws EngineException.AlreadyDone if the current assignee is not the one that the move expects
      */
     @Changes
     void move(Actor actor, Move move);
 
     /**
-     * Meets every guard of that {@link #move} and changes nothing; any node can tell.
+     * Runs all checks of {@link #move} without changing anything. Works on any node.
      *
-     * @throws EngineException what the move would be refused with now
+     * @throws EngineException the error that the move would currently fail with
      */
     void rehearse(Actor actor, Move move);
 
-    /** This person's filters and those shared with their departments, by name. */
+    /** Returns the user's filters and those shared with their departments, sorted by name. */
     List<Saved> saved(Actor actor);
 
     /**
-     * Keeps a filter, in place of this person's one of the same name.
+     * Saves a filter, replacing the user's filter of the same name.
      *
-     * @param group a department of theirs that is to see it too; empty for none
-     * @throws EngineException.InvalidInput if it holds a search: that may name somebody, whose erasure would miss it
+     * @param group one of the user's departments to share it with; empty for none
+     * @throws EngineException.InvalidInput if it contains search text, which could be personal data that an erasure
+     *     would miss
      */
     @Changes
     void save(Actor actor, String name, String group, Filter filter, Sort sort);
 
-    /** Removes a saved filter: one's own, or as a supervisor one that is shared with one's department. */
+    /** Deletes the user's own saved filter or, for a supervisor, one shared with their department. */
     @Changes
     void discard(Actor actor, String savedId);
 
-    /** Whether this person wants the {@linkplain #next next task} as soon as they have completed one. */
+    /** Returns whether the user wants the {@linkplain #next next task} opened after completing one. */
     boolean opensNext(Actor actor);
 
     @Changes
     void openNext(Actor actor, boolean wanted);
 
-    /** Which tasks, by who holds them. */
+    /** Selects tasks by assignee. */
     enum Whose {
-        /** Those that are mine and those that are free: what {@link Tasks#inbox} lists. */
+        /** The user's own and unassigned tasks, as listed by {@link Tasks#inbox}. */
         TO_DO,
-        /** Held by this person, or by somebody they stand in for. */
+        /** Tasks assigned to the user or to a colleague they substitute for. */
         MINE,
-        /** Whoever holds them. */
+        /** All tasks of the user's groups, regardless of assignee. */
         GROUPS,
         UNASSIGNED
     }
 
-    /** How a task stands in time; in the order in which they are worked off. */
+    /** A task's deadline status, in processing order. */
     enum Urgency {
         OVERDUE,
-        /** Not overdue, but its case's clock says that it soon will be. */
+        /** Not overdue yet, but the case's deadline is near. */
         AT_RISK,
         IN_TIME,
-        /** Its case's clock stands still, and it was not overdue before. */
+        /** The case's clock is paused, and the task was not already overdue. */
         PAUSED,
-        /** A process operator has suspended it: nobody can work on it. */
+        /** Suspended by a process operator; the task cannot be worked on. */
         SUSPENDED
     }
 
     /**
-     * All parts must hold; an empty one holds always.
+     * A task filter. All criteria must match; an empty one matches everything.
      *
-     * @param step id of the task's element in the diagram
-     * @param jurisdiction its code, or the beginning of it
-     * @param search a task's id; or part of the case's number, its title or a public text of the task's form; or a whole
-     *     personal text of that form. Blanks, hyphens, case and width of letters do not count.
+     * @param step the task's diagram element id
+     * @param jurisdiction a jurisdiction code or code prefix
+     * @param search a task id; part of the case number, the title or a public text in the task's form; or a whole
+     *     personal text in that form. Spaces, hyphens, letter case and character width are ignored.
      */
     record Filter(
             Whose whose,
@@ -166,10 +167,10 @@ public interface Inboxes {
         }
     }
 
-    /** What the value of a {@link Column} must be; a case without one does not match. */
+    /** A condition on a {@link Column}. A case without a value does not match. */
     record Condition(String column, Test test, String value) {
 
-        /** In the order of {@link Value}. */
+        /** A comparison operator, using the ordering of {@link Value}. */
         public enum Test {
             IS,
             AT_LEAST,
@@ -178,9 +179,9 @@ public interface Inboxes {
     }
 
     /**
-     * A public value of a case. Numbers are ordered by size, and before texts; ISO dates order as texts.
+     * A public value of a case. Numbers sort numerically and before strings; ISO dates sort as strings.
      *
-     * @param number what the text says; NaN if it is no number
+     * @param number the numeric value, or NaN if the text is not a number
      */
     record Value(String text, double number) implements Comparable<Value> {
 
@@ -200,10 +201,10 @@ public interface Inboxes {
     /** @param column key of a {@link Column} if {@code by} is {@link By#COLUMN}, else empty */
     record Sort(By by, String column, boolean descending) {
 
-        /** The published order: by {@link Urgency}, then by when it is due, then whichever has waited longest. */
+        /** The published order: by {@link Urgency}, then due date, then longest waiting. */
         public static final Sort URGENCY = new Sort(By.URGENCY, "", false);
 
-        /** What is compared first. */
+        /** The primary sort key. */
         public enum By {
             URGENCY,
             CREATED,
@@ -212,7 +213,7 @@ public interface Inboxes {
             COLUMN
         }
 
-        /** No two tasks are equal in it; rows without a value in the column come last, either way. */
+        /** Returns a total order on tasks. Rows without a column value come last in both directions. */
         public Comparator<Row> order() {
             Comparator<Row> urgency = Comparator.comparing(Row::urgency)
                     .thenComparing(row -> row.due().orElse(Instant.MAX))
@@ -238,9 +239,10 @@ public interface Inboxes {
     }
 
     /**
-     * @param due the task's own date, or else the one that was promised for its case
-     * @param values by the key of their {@link Column}
-     * @param standsFor person id of whom this person sees it for; empty if it falls to themselves
+     * @param due the task's due date, or else the case's promised deadline
+     * @param values by {@link Column} key
+     * @param standsFor id of the colleague on whose behalf the user sees the task; empty if they see it in their own
+     *     right
      */
     record Row(
             Tasks.Task task,
@@ -249,20 +251,20 @@ public interface Inboxes {
             Map<String, Value> values,
             Optional<String> standsFor) {}
 
-    /** @param total how many match, on all pages */
+    /** @param total the number of matches across all pages */
     record Page(List<Row> rows, int total) {}
 
     /**
-     * @param steps at which tasks wait
-     * @param jurisdictions in which tasks wait, by code
-     * @param departments with which this person may share a filter
+     * @param steps the steps with open tasks
+     * @param jurisdictions the jurisdictions with open tasks, sorted by code
+     * @param departments the departments with which the user may share a filter
      */
     record Choices(List<Step> steps, List<Place> jurisdictions, List<Column> columns, List<String> departments) {}
 
-    /** @param name in the diagram; {@link Models#texts} of the definition may hold it in the user's language */
+    /** @param name the name in the diagram; {@link Models#texts} may have a translation */
     record Step(String service, String definitionId, String element, String name) {}
 
-    /** @param field key of the choice in the definition's start form of which the code is an option */
+    /** @param field key of the start form's choice field that has this code as an option */
     record Place(String code, String definitionId, String field) {}
 
     /**
@@ -273,16 +275,16 @@ public interface Inboxes {
     record Column(String service, String definitionId, String key, String label, List<String> options) {}
 
     /**
-     * Why it is this one: the row's urgency and date.
+     * The selected task. The row's urgency and due date explain the choice.
      *
-     * @param held whether it was this person's already
-     * @param passed how many before it were just taken by others, or refused to this person
+     * @param held whether it was already assigned to the user
+     * @param passed the number of tasks skipped because others claimed them first or the user may not claim them
      */
     record Next(Row row, boolean held, int passed) {}
 
     /**
-     * @param from person id of who holds it; empty text for nobody
-     * @param to the same of who is to
+     * @param from person id of the current assignee; empty for none
+     * @param to person id of the new assignee; empty for none
      */
     record Move(String taskId, String from, String to) {
 
@@ -292,8 +294,8 @@ public interface Inboxes {
     }
 
     /**
-     * @param group department it is shared with; empty for none
-     * @param removable whether this person may {@link #discard} it
+     * @param group the department it is shared with; empty for none
+     * @param removable whether the user may {@linkplain #discard delete} it
      */
     record Saved(String id, String name, String group, boolean removable, Filter filter, Sort sort) {}
 }

@@ -10,44 +10,47 @@ import org.chancery.engine.Statistics.Period;
 import org.chancery.engine.Statistics.Standing;
 
 /**
- * What the ledger's records tell of how a service runs (ADR 0047). Admitted is whom {@link Statistics} admits: a
- * supervisor gets the cases that had a task of their departments, in their jurisdictions, and of those cases only these
- * tasks; anybody else gets {@link EngineException.NotPermitted}. Nothing here names a person, not even by a key.
+ * Analyses how a service runs, based on ledger records (ADR 0047). Access rules match {@link Statistics}: a supervisor
+ * sees only their departments' tasks, in cases of their jurisdictions that had such a task. Users without access get
+ * {@link EngineException.NotPermitted}. Results never identify a person, even by key.
  *
- * <p>All of it only reads, on any thread, in a time that grows with the number of cases and in memory that does not.
+ * <p>Read-only and thread-safe. Running time grows with the number of cases; memory use does not.
  */
 public interface Insights {
 
     long count(Actor actor, Selection selection);
 
     /**
-     * Tells one case after the other: shard by shard, and there in the order of their ends.
+     * Streams case histories shard by shard, in order of end time within each shard.
      *
-     * @param reader is called outside any transaction; answers whether to go on
+     * @param reader called outside any transaction; returns whether to continue
      */
     void histories(Actor actor, Selection selection, Predicate<CaseHistory> reader);
 
-    /** @param goesOn is told after each case how many are read; if it says no, the answer is of those alone */
+    /**
+     * @param goesOn called after each case with the number read so far; if it returns false, the result covers only
+     *     those
+     */
     Analysis analyse(Actor actor, Selection selection, LongPredicate goesOn);
 
     /**
-     * The cases that ended in a period. One that was migrated belongs to the version in which it ended.
+     * Selects the cases that ended in a period. A migrated case belongs to the version in which it ended.
      *
-     * @param sha256 of the BPMN file, as {@link Models.Version} has it
+     * @param sha256 hash of the BPMN file, as in {@link Models.Version}
      */
     record Selection(String service, String sha256, Period ended) {}
 
     /**
-     * @param durations of the cases, from filing to the end
+     * @param durations case durations from submission to end
      * @param wholeTime their sum
-     * @param variants the most frequent first; at most {@link #MOST_VARIANTS}, those that were met first
-     * @param bottlenecks the steps that took time, without subprocesses; most time on the critical path first
+     * @param variants most frequent first; limited to the first {@link #MOST_VARIANTS} encountered
+     * @param bottlenecks the steps that took time, excluding subprocesses; most time on the critical path first
      */
     record Analysis(Durations durations, Duration wholeTime, List<Variant> variants, List<Bottleneck> bottlenecks) {
 
         public static final int MOST_VARIANTS = 1000;
 
-        /** How many cases are in none of the variants, since there were too many of those. */
+        /** Returns the number of cases that belong to no variant because the variant limit was reached. */
         public long unsorted() {
             return durations.count()
                     - variants.stream().mapToLong(Variant::cases).sum();
@@ -55,12 +58,12 @@ public interface Insights {
     }
 
     /**
-     * Cases that took the same flows, came to each step equally often and had the same outcome. The order is no part of
-     * it, so branches that run side by side make one variant however they interleave; nor is it how many instances an
-     * activity had.
+     * Cases that took the same flows, reached each step equally often and had the same outcome. Order is ignored, so
+     * parallel branches form one variant however they interleave. The instance count of a multi-instance activity is
+     * also ignored.
      *
-     * @param steps in the order in which the first such case came to them
-     * @param flows ids of sequence flows
+     * @param steps in the order in which the first such case reached them
+     * @param flows sequence flow ids
      */
     record Variant(List<Passage> steps, Set<String> flows, Cases.Status outcome, Durations durations) {
 
@@ -69,18 +72,20 @@ public interface Insights {
         }
     }
 
-    /** @param cutShort whether any of its visits was */
+    /** @param cutShort whether any of the step's activity instances was interrupted */
     record Passage(Step step, int times, boolean cutShort) {}
 
     /**
-     * @param completed the durations of the visits that came to their end
-     * @param overTarget how many of those took longer than the step's target
-     * @param waiting the sum of the time in which those were tasks that nobody held
-     * @param working the sum of the rest of their time
-     * @param criticalCases in how many cases it lay on the {@linkplain CaseHistory.Visit#critical critical path}
-     * @param criticalTime the sum of its time there; a part of {@link Analysis#wholeTime} that no other step has
-     * @param repeats visits that were not a case's first to this step
-     * @param repeatTime the sum of their durations
+     * @param completed the durations of completed activity instances
+     * @param overTarget how many of them exceeded the step's target
+     * @param waiting their total time as unassigned tasks
+     * @param working the rest of their total time
+     * @param criticalCases the number of cases with the step on the
+     *     {@linkplain CaseHistory.Visit#critical critical path}
+     * @param criticalTime its total time on that path; a share of {@link Analysis#wholeTime} that overlaps with no
+     *     other step
+     * @param repeats activity instances after a case's first at this step
+     * @param repeatTime their total duration
      */
     record Bottleneck(
             Step step,

@@ -7,53 +7,52 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Whether the database of this node, and the state of the others, is what the ledger says. Each row is compared again
- * and again while the node works; what somebody changed behind the engine's back is named, and can be restored.
+ * Verifies that this node's database and the other nodes' state match the ledger. Rows are scanned continuously while
+ * the node runs. Rows changed outside the engine are reported and can be restored.
  *
- * <p>All methods may be called from any thread.
+ * <p>Thread-safe.
  */
 public interface Integrity {
 
-    /** How it stands. Tells no value of any row, so it is for everybody, and never waits. */
+    /** Returns the current status without blocking. It contains no row values, so it needs no authorisation. */
     Status status();
 
     /**
-     * The cells that differ, at most those of {@link #MOST_NAMED} rows.
+     * Returns the cells that differ, for at most {@link #MOST_NAMED} rows.
      *
-     * @throws EngineException.NotPermitted for others than auditors and administrators
+     * @throws EngineException.NotPermitted unless the actor is an auditor or administrator
      */
     List<AuditReport.Difference> differences(Actor actor);
 
-    /** Rows whose differences are named; further ones are counted. */
+    /** Maximum number of rows reported in detail. Further rows are only counted. */
     int MOST_NAMED = 1_000;
 
-    /** Compares every row now, and returns how it stands when that is done or the time is over. */
+    /** Scans every row now and returns the status when the scan finishes or the timeout elapses. */
     Status check(Duration atMost);
 
     /**
-     * Makes the rows that {@link #differences} names what the ledger says they are. That it is done, by whom, on which
-     * node, of which rows and on what ground is recorded first. While it is done the node rests for a moment; whatever was
-     * begun on the wrong rows is refused, and nothing of it recorded.
+     * Restores the rows reported by {@link #differences} from the ledger. The actor, node, rows and reason are recorded
+     * first. The node pauses briefly; transactions that started on the incorrect rows are rejected and not recorded.
      *
-     * @param ground stands in the ledger for ever, in clear
-     * @return rows that were restored
-     * @throws EngineException.NotPermitted for others than administrators
+     * @param ground stored permanently in the ledger as plaintext
+     * @return the number of rows restored
+     * @throws EngineException.NotPermitted unless the actor is an administrator
      * @throws EngineException.NotFound if no row differs
      */
     int restore(Actor actor, String ground);
 
     /**
-     * How this node stands.
+     * The integrity status of this node.
      *
-     * @param checked when the last whole round ended; empty before the first one
-     * @param took how long it took
-     * @param rows that it compared
-     * @param differing rows that differ, also those found since; tables and columns that are missing, strange or unreadable
-     *     count as one each
-     * @param state as it follows from the ledger; empty until that is read after a start
-     * @param nodes what was found of other members, by name
-     * @param unchecked how long ago the last whole round ended, or the comparison began
-     * @param failing whether the comparison has failed since then
+     * @param checked when the last full scan ended; empty before the first
+     * @param took the duration of that scan
+     * @param rows the number of rows it compared
+     * @param differing rows that differ, including those found since; each missing, unexpected or unreadable table or
+     *     column counts as one
+     * @param state the state hash derived from the ledger; empty until it is loaded after start-up
+     * @param nodes the comparison with each other member, by name
+     * @param unchecked the time since the last full scan ended, or since scanning started
+     * @param failing whether scanning has failed since then
      */
     record Status(
             Optional<Instant> checked,
@@ -67,29 +66,29 @@ public interface Integrity {
 
         private static final Duration LATE = Duration.ofMinutes(10);
 
-        /** Whether the database was compared lately, and nothing is known to differ, here or at another node. */
+        /** Returns whether the results are recent and no difference is known on this or any other node. */
         public boolean agrees() {
             return !differs() && !isLate();
         }
 
-        /** Whether anything is known to differ. */
+        /** Returns whether any difference is known. */
         public boolean differs() {
             return differing > 0 || !nodes.values().stream().allMatch(Agreement::agrees);
         }
 
-        /** Whether the comparison fails and has not come to an end for ten minutes: what it found is old. */
+        /** Returns whether scanning is failing and no scan has finished for ten minutes. */
         public boolean isLate() {
             return failing && unchecked.compareTo(LATE) > 0;
         }
     }
 
     /**
-     * Another member's state held against this one's.
+     * The result of comparing another member's state with this node's.
      *
-     * @param size leaves from which both follow
-     * @param at when it was compared last
-     * @param tables in which they differ; empty if they agree; {@link #SOMEWHERE} if the other one only told the ledger of
-     *     another state, which does not say where
+     * @param size the ledger size of both states
+     * @param at the time of the last comparison
+     * @param tables the tables that differ; empty if the states match; {@link #SOMEWHERE} if the member only recorded a
+     *     different state hash in the ledger, which does not identify tables
      */
     record Agreement(long size, Instant at, List<String> tables) {
 

@@ -1,21 +1,21 @@
 package org.chancery.engine;
 
 /**
- * The ledgers beside the main one, for what comes in great numbers, such as readings. They are read and written through
- * {@link org.chancery.ledger.SideLedgers}; that there is another one is a record.
+ * Adds side ledgers for high-volume data such as readings. Each addition is a ledger record. Side ledgers are read and
+ * written through {@link org.chancery.ledger.SideLedgers}.
  */
 public interface Ledgers {
 
-    /** The journal of the city's twin, and the only one that {@link ControlRoom#TWIN} may add, under its own name. */
+    /** The city twin's journal. It is the only side ledger that {@link ControlRoom#TWIN} may add itself. */
     String READINGS = "readings";
 
     /**
-     * Adds one. All nodes begin it by themselves, within a second or two. One that there is already stays as it is.
+     * Adds a side ledger, which all nodes start within a second or two. Does nothing if it already exists.
      *
      * @param name see {@link org.chancery.ledger.SideLedgers#NAME}
-     * @throws EngineException.NotPermitted for others than administrators, or if it cannot be called so; nothing is
-     *     recorded then
-     * @throws EngineException.NoQuorum if no majority of nodes could begin it now
+     * @throws EngineException.NotPermitted if the actor is not an administrator or the name is invalid; nothing is
+     *     recorded
+     * @throws EngineException.NoQuorum if no majority of nodes could start it now
      */
     void add(Actor actor, String name);
 }

@@ -5,19 +5,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a service holds its cases to. All of it is public: it stands in the record that starts a clock.
+ * The time limits for a service's cases. All values are public and stored in the record that starts a clock.
  *
- * @param office the department that answers for the time: its clerks may pause the clock, its supervisors extend it
- * @param promised what the office promises
- * @param statutory what the law demands
- * @param extension days, counted as the statutory ones, that may be added to these once; 0 if none may
- * @param warning working days, the last promised one included, on which a case is at risk; 1 or more
- * @param grounds on which the clock may be paused, each once, and for how long at most
+ * @param office the responsible department; its clerks may pause the clock and its supervisors may extend it
+ * @param promised the limit promised by the office
+ * @param statutory the limit required by law
+ * @param extension days of the statutory kind that may be added to that limit once; 0 for none
+ * @param warning the number of working days, up to and including the last promised day, on which a case is at risk; 1
+ *     or more
+ * @param grounds the maximum pause for each permitted reason; each may be used once
  */
 public record Limits(
         String office, Days promised, Days statutory, int extension, int warning, Map<Ground, Days> grounds) {
 
-    /** Ten years: nothing is decided later, and whoever counts again need not count for ever. */
+    /** Ten years: longer than any real limit, and a bound on the work needed to verify a deadline. */
     public static final int MOST_DAYS = 3660;
 
     /** The process variable that holds the end of the promised limit. */
@@ -33,21 +34,21 @@ public record Limits(
         grounds = Collections.unmodifiableMap(new TreeMap<>(grounds));
     }
 
-    /** One limit, promised as the law demands it, that nothing pauses or extends. */
+    /** Creates a policy with equal promised and statutory limits, and no pauses or extension. */
     public static Limits of(String office, Days days) {
         return new Limits(office, days, days, 0, 1, Map.of());
     }
 
     /**
-     * What an extension adds.
+     * Returns the period that an extension adds.
      *
-     * @throws IllegalArgumentException if none is allowed
+     * @throws IllegalArgumentException if no extension is allowed
      */
     public Days added() {
         return new Days(extension, statutory.kind());
     }
 
-    /** A period. The day on which it begins is not counted. */
+    /** A period in days. Its start day is not counted. */
     public record Days(int count, Kind kind) {
 
         public Days {
@@ -61,18 +62,18 @@ public record Limits(
         }
     }
 
-    /** Which days are counted. */
+    /** Determines which days count. */
     public enum Kind {
         WORKING,
-        /** Every day; the period may end on a day off. */
+        /** Calendar days; the period may end on a non-working day. */
         CALENDAR,
-        /** Every day; from a day off the end goes on to the next working day. */
+        /** Calendar days; an end on a non-working day moves to the next working day. */
         ROLLED
     }
 
-    /** Why a clock may stand still. Nothing else is a ground, and none tells anything about a person. */
+    /** The only permitted reasons for pausing a clock. None of them reveals personal data. */
     public enum Ground {
-        /** The applicant was asked to supply or correct papers (补正). */
+        /** The applicant was asked to supply or correct documents (补正). */
         SUPPLEMENT(false),
         /** The decision depends on that of another authority or a court. */
         PRIOR_DECISION(false),
@@ -91,7 +92,7 @@ public record Limits(
             this.special = special;
         }
 
-        /** Whether it is a special procedure, whose time the law does not count (行政许可法 Art 45). */
+        /** Returns whether this is a special procedure, whose time is excluded by law (行政许可法 Art 45). */
         public boolean isSpecialProcedure() {
             return special;
         }

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What runs in place of the engines on a cluster's node without a database (ADR 0023). Its witness gets a judge for each
- * shard: most judges must certify a case, so without this one the loss of another node would end all sealing.
+ * Runs instead of the engines on a cluster node without a database (ADR 0023). It gives the node's witness a
+ * conformance checker for each shard. Certifying a case needs a majority of checkers, so without these the loss of
+ * another node would stop all certification.
  */
 public final class LogOnlyNode implements AutoCloseable {
 
@@ -25,14 +26,14 @@ public final class LogOnlyNode implements AutoCloseable {
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("shards").factory());
 
-    /** Shards by name; of the thread above. */
+    /** Names of the shards that have a checker. Confined to the scheduler thread. */
     private final Set<String> judged = new HashSet<>();
 
     private LogOnlyNode(Ledger main) {
         this.main = main;
     }
 
-    /** @param main the main ledger, of a cluster's node */
+    /** @param main the main ledger of a cluster node */
     public static LogOnlyNode start(Ledger main) {
         Upgrades.answer(main.members().orElseThrow());
         LogOnlyNode node = new LogOnlyNode(main);
@@ -49,7 +50,7 @@ public final class LogOnlyNode implements AutoCloseable {
                     judged.add(name);
                 }
             });
-        } catch (RuntimeException e) { // its voter stands aside, say; the next round must take place
+        } catch (RuntimeException e) { // e.g. the shard's voter is unavailable; throwing would cancel the next run
             LOG.debug("Some shards have no conformance checker on this node yet", e);
         }
     }

@@ -5,23 +5,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What all nodes must know of how people come in: who signed in and who failed to, their passkeys, and what an identity
- * provider said of them. Passwords are checked by the console, which is why some methods have no actor: they are for the
- * node itself, before anybody is signed in, and no way in offers them. Networks, names and passkeys are sealed under the
- * key of their person. Any thread; errors: see {@link EngineException}.
+ * Stores the authentication data that all nodes share: successful and failed sign-ins, passkeys and accounts from
+ * identity providers. The console checks passwords, so some methods take no actor: the node calls them before sign-in,
+ * and no endpoint exposes them. Networks, names and passkeys are encrypted with the user's subject key. Thread-safe;
+ * see {@link EngineException} for errors.
  */
 public interface Logins {
 
-    /** Most entries of one record. */
+    /** Maximum number of entries per record. */
     int MOST_AT_ONCE = 500;
 
-    /** Most passkeys of one person. */
+    /** Maximum number of passkeys per user. */
     int MOST_PASSKEYS = 10;
 
-    /** Most characters in the name of a passkey. */
+    /** Maximum length of a passkey name, in characters. */
     int LONGEST_NAME = 60;
 
-    /** How somebody came. */
+    /** The authentication method. */
     enum Way {
         PASSWORD,
         PASSKEY,
@@ -31,85 +31,85 @@ public interface Logins {
         PROGRAM
     }
 
-    /** What happened. */
+    /** The outcome of a sign-in or session event. */
     enum Outcome {
         SIGNED_IN,
         REFUSED,
-        /** Not even checked: too many attempts had failed. */
+        /** Rejected without checking credentials, after too many failed attempts. */
         BLOCKED,
         SIGNED_OUT,
-        /** By its person, from another session. */
+        /** Ended by the user from another session. */
         ENDED,
-        /** By a newer session of its person. */
+        /** Replaced by a newer session of the same user. */
         DISPLACED;
 
-        /** Whether anybody can cause it, without an account. */
+        /** Returns whether this is a failure, which a client without an account can cause. */
         public boolean isFailure() {
             return this == REFUSED || this == BLOCKED;
         }
     }
 
     /**
-     * One line of the audit.
+     * An audit log entry.
      *
-     * @param person pseudonym; empty if no account was meant
-     * @param network empty if it was not kept, or can no longer be read
-     * @param login names the session; empty if there is none
-     * @param times how often it happened from {@code at} on: failures are counted together
+     * @param person pseudonym; empty if no account matched
+     * @param network empty if not stored or no longer readable
+     * @param login the session id; empty if there is no session
+     * @param times the number of occurrences since {@code at}; failures are aggregated
      */
     record Entry(Instant at, Way way, Outcome outcome, String person, String network, String login, long times) {}
 
-    /** @param count the signature counter that the passkey told */
+    /** @param count the signature counter reported by the passkey */
     record Use(String passkey, Instant at, long count) {}
 
-    /** @param account of somebody whom an identity provider vouches for, as the console writes it */
+    /** @param account the account of a user authenticated by an identity provider, as serialised by the console */
     record Guest(String person, String account) {}
 
     /**
-     * What a node has seen since it last told.
+     * The events on a node since its last report.
      *
-     * @param id up to 36 characters, by which it is recorded once however often it is told
+     * @param id idempotency key of up to 36 characters
      */
     record Report(String id, String node, List<Entry> entries, List<Use> uses, List<Guest> guests) {}
 
-    /** An entry and the node that saw it. */
+    /** An entry and the node that reported it. */
     record Seen(String node, Entry entry) {}
 
     /**
-     * @param id up to 64 characters, unique among all
-     * @param credential what proves it, as the console writes it
+     * @param id globally unique, up to 64 characters
+     * @param credential the verification data, as serialised by the console
      */
     record Passkey(String id, String person, String name, String credential, Instant added, Optional<Use> lastUse) {}
 
-    /** Records a node's report, as one transition {@code logins} that names nobody. */
+    /** Records a node's report as one {@code logins} transition that identifies no user. */
     @Changes
     void note(Report report);
 
     /**
-     * The audit, newest first. Auditors and administrators read all of it, others their own entries.
+     * Returns the audit log, newest first. Auditors and administrators can read all entries, others only their own.
      *
-     * @param person whose; empty for everybody's
-     * @param count at most 200 are given
+     * @param person the user to filter by; empty for all
+     * @param count capped at 200
      */
     List<Seen> entries(Actor actor, Optional<String> person, boolean failuresOnly, int first, int count);
 
-    /** Whether a node has told that this session is over. */
+    /** Returns whether any node has reported that the session ended. */
     boolean hasEnded(String login);
 
-    /** What was last told of this person as a {@link Guest}; empty too once they are erased. */
+    /** Returns the user's last reported {@link Guest} data; empty if there is none or the user was erased. */
     Optional<String> guest(String person);
 
-    /** Gives the actor one more passkey. */
+    /** Adds a passkey for the actor. */
     @Changes
     void addPasskey(Actor actor, String id, String name, String credential);
 
-    /** @throws EngineException.NotFound unless it is the actor's own */
+    /** @throws EngineException.NotFound unless the passkey belongs to the actor */
     @Changes
     void removePasskey(Actor actor, String id);
 
-    /** The actor's own, oldest first. */
+    /** Returns the actor's passkeys, oldest first. */
     List<Passkey> passkeys(Actor actor);
 
-    /** For checking whoever shows it; empty if there is none, or its row is not what its person made. */
+    /** Finds a passkey for authentication; empty if it does not exist or its row was tampered with. */
     Optional<Passkey> passkey(String id);
 }

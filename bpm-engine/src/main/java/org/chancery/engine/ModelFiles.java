@@ -8,10 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The files of one service at one moment: {@code .bpmn}, {@code .dmn}, {@code .form} and {@code .properties}, which are
- * deployed, and {@code .scenario}, which are not. Immutable.
+ * An immutable snapshot of a service's files: {@code .bpmn}, {@code .dmn}, {@code .form} and {@code .properties}, which
+ * are deployed, and {@code .scenario}, which are not.
  *
- * @param texts file name to content, in the order of names
+ * @param texts content by file name, sorted by name
  */
 public record ModelFiles(SortedMap<String, String> texts) {
 
@@ -39,14 +39,14 @@ public record ModelFiles(SortedMap<String, String> texts) {
         return some;
     }
 
-    /** These files, with others in place of those of the same name. */
+    /** Returns a copy with the given files added, replacing any of the same name. */
     public ModelFiles with(Map<String, String> others) {
         SortedMap<String, String> all = new TreeMap<>(texts);
         all.putAll(others);
         return new ModelFiles(all);
     }
 
-    /** Those that are deployed, as {@link Models#deploy} takes them. */
+    /** Returns the deployable files in the format expected by {@link Models#deploy}. */
     public Map<String, byte[]> resources() {
         SortedMap<String, byte[]> resources = new TreeMap<>();
         texts.forEach((name, text) -> resources.put(name, text.getBytes(StandardCharsets.UTF_8)));
@@ -55,8 +55,8 @@ public record ModelFiles(SortedMap<String, String> texts) {
     }
 
     /**
-     * Names all that is deployed at once: the {@linkplain #hash(String) hash} of one line for each such file, in the order
-     * of names, with the file's hash, two spaces and its name.
+     * Returns the {@linkplain #hash(String) hash} that identifies the deployable files. Its input is one line per file,
+     * sorted by name: the file's hash, two spaces and its name.
      */
     public String hash() {
         return hash(texts.entrySet().stream()
@@ -65,7 +65,7 @@ public record ModelFiles(SortedMap<String, String> texts) {
                 .collect(Collectors.joining()));
     }
 
-    /** SHA-256 of a text in UTF-8, in base64url without padding, as records name a model. */
+    /** Returns the SHA-256 of UTF-8 text in unpadded base64url, as records use to reference a model. */
     public static String hash(String text) {
         return TextHash.of(text);
     }

@@ -12,20 +12,20 @@ import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 
 /**
- * Reads a model without ever following a reference out of it: document types are refused whole, so neither external
- * entities nor entity expansion can be reached. For any thread.
+ * Parses model XML without following external references. DOCTYPE declarations are rejected, which prevents external
+ * entities and entity expansion. Thread-safe.
  */
 public final class ModelXml {
 
-    /** Elements within elements: a deep model has some dozen, and whoever walks one needs the stack for them. */
+    /** Maximum nesting depth. Real models have a few dozen levels at most, and traversal is recursive. */
     public static final int MAX_DEPTH = 100;
 
     private ModelXml() {}
 
     /**
-     * @return the document element, with namespaces
-     * @throws SAXException if it is not well-formed, too deep, or has a document type
-     * @throws IOException if it is not in the encoding that it names
+     * @return the namespace-aware document element
+     * @throws SAXException if the XML is malformed, too deeply nested or has a DOCTYPE
+     * @throws IOException if the content does not match its declared encoding
      */
     public static Element parse(byte[] content) throws SAXException, IOException {
         return builder().parse(new ByteArrayInputStream(content)).getDocumentElement();
@@ -50,7 +50,7 @@ public final class ModelXml {
         }
     }
 
-    /** The default handler prints to the error stream; findings are enough. */
+    /** Replaces the default handler, which prints to stderr; errors are reported as findings instead. */
     private enum Throwing implements ErrorHandler {
         INSTANCE;
 

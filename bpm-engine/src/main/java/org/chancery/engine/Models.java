@@ -5,47 +5,49 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Models in force: processes, decisions and forms. */
+/** Deploys and queries models: processes, decisions and forms. */
 public interface Models {
 
-    /** Every service an applicant may start, newest version of each. */
+    /** Returns the latest version of every service that an applicant may start. */
     List<Service> services();
 
-    /** All deployed process versions, newest first. */
+    /** Returns all deployed process versions, newest first. */
     List<Version> versions();
 
     /**
-     * Validates and deploys files as one. Refused whole if one finding stands; unchanged files make no new version.
+     * Validates and deploys files atomically. Any finding rejects the whole deployment, and unchanged files create no
+     * new version.
      *
-     * @param resources file name to content: {@code .bpmn}, {@code .dmn}, {@code .form}, {@code .properties}
-     * @throws EngineException.ModelRefused with each finding
-     * @throws EngineException.NotPermitted unless the actor is an analyst or an administrator, and the node takes
+     * @param resources content by file name: {@code .bpmn}, {@code .dmn}, {@code .form}, {@code .properties}
+     * @throws EngineException.ModelRefused with all findings
+     * @throws EngineException.NotPermitted unless the actor is an analyst or administrator and the node allows
      *     {@linkplain EngineConfig#directDeployment direct deployments}; see {@link Enactments}
      */
     List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
 
-    /** BPMN 2.0 XML of a process definition. */
+    /** Returns the BPMN 2.0 XML of a process definition. */
     String diagram(String definitionId);
 
-    /** The bytes of the model with this SHA-256 (base64url, as records name it), whatever its kind. */
+    /** Returns the model file of any type with this SHA-256 (base64url, as in records). */
     Optional<byte[]> byHash(String sha256);
 
     /**
-     * The BPMN or DMN file with this SHA-256, if a definition was deployed from it: such files public records name, and
-     * anybody may read them; forms and texts are not among them.
+     * Returns the BPMN or DMN file with this SHA-256, if a definition was deployed from it. Public records reference
+     * these files, so anyone may read them. Forms and texts are excluded.
      *
-     * @param sha256 base64url without padding, as records name it
+     * @param sha256 unpadded base64url, as in records
      */
     Optional<byte[]> publicByHash(String sha256);
 
-    /** The form-js schema for a key, as deployed with that definition. */
+    /** Returns the form-js schema for a key, as deployed with that definition. */
     String form(String definitionId, String formKey);
 
     /**
-     * The texts deployed with a process, for screens.
+     * Returns the UI texts deployed with a process.
      *
      * @param languageTag {@code zh-CN} or {@code en}
-     * @return {@code element.<id>}, {@code field.<key>}, {@code option.<key>.<value>} … to text; empty if it came without
+     * @return text by key, such as {@code element.<id>}, {@code field.<key>} or {@code option.<key>.<value>}; empty if
+     *     none were deployed
      */
     default Map<String, String> texts(String definitionId, String languageTag) {
         return Map.of();
@@ -66,7 +68,7 @@ public interface Models {
             Map<String, String> summaries,
             String startForm) {}
 
-    /** One deployed process version; {@code sha256} is of its BPMN file, base64url as records write it. */
+    /** A deployed process version. {@code sha256} is the base64url hash of its BPMN file, as in records. */
     record Version(
             String key, String definitionId, int version, String sha256, Instant deployedAt, String deployedBy) {}
 }

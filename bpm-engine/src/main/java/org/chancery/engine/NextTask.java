@@ -16,14 +16,14 @@ import org.chancery.engine.Inboxes.Sort;
 import org.chancery.engine.Inboxes.Urgency;
 import org.chancery.engine.Inboxes.Whose;
 
-/** {@link Inboxes#next}. It takes no lock: the claim decides, and whoever loses one goes on to the next task. */
+/** Implements {@link Inboxes#next} without locking: a caller that loses a claim tries the next task. */
 final class NextTask {
 
     private static final int AT_ONCE = 50;
 
     /**
-     * Tasks that somebody in this process is claiming just now. Without it twenty clerks would all queue for the first
-     * task, then nineteen for the second. It only spares waiting; nothing rests on it.
+     * Tasks currently being claimed in this JVM. Without this, twenty clerks would contend for the first task, then
+     * nineteen for the second. It is only an optimisation; correctness does not depend on it.
      */
     private static final Set<String> BEING_CLAIMED = ConcurrentHashMap.newKeySet();
 
@@ -34,7 +34,7 @@ final class NextTask {
         Set<String> seen = new HashSet<>(Set.of(except));
         int passed = 0;
         while (true) {
-            // From the top each time: the list has moved meanwhile.
+            // Restart from the top each time, because the list may have changed.
             List<Row> rows = inboxes.page(actor, takeable, Sort.URGENCY, 0, seen.size() + AT_ONCE).rows().stream()
                     .filter(row -> row.urgency() != Urgency.SUSPENDED)
                     .filter(row -> !seen.contains(row.task().id()))
@@ -45,7 +45,7 @@ final class NextTask {
             for (Row row : rows) {
                 seen.add(row.task().id());
                 String holder = row.task().assignee().orElse("");
-                boolean held = !holder.isEmpty(); // no list of these has a colleague's task
+                boolean held = !holder.isEmpty(); // these scopes never include a colleague's task
                 String taker = row.standsFor().orElse(actor.personId());
                 String id = row.task().id();
                 if (held ? inboxes.mayTake(actor, id) : claimed(inboxes, actor, new Move(id, "", taker))) {

@@ -6,48 +6,47 @@ import java.util.Optional;
 import org.chancery.ledger.Roster;
 
 /**
- * The nodes of the cluster that this one belongs to. What becomes of them is ordered by two administrators: one proposes,
- * another one, who is signed in at another node, confirms the same lines. Each step is a record of the ledger, and every
- * node follows it by what the record says.
+ * Manages cluster membership. A change needs two administrators: one proposes it, and another, signed in on a different
+ * node, confirms the same changes. Each step is a ledger record, from which every node applies the change.
  */
 public interface Nodes {
 
-    /** The nodes and the newest orders, for administrators and auditors. */
+    /** Returns the nodes and the latest change requests. Restricted to administrators and auditors. */
     Overview overview(Actor actor);
 
     /**
-     * Proposes an order.
+     * Proposes a membership change.
      *
      * @param changes see {@link org.chancery.ledger.NodeOrder}
-     * @return the order's number
-     * @throws EngineException.NotPermitted if this person may not, or the order could not be followed; the code says why,
-     *     {@code nodes.no-quorum} also which nodes do not answer
+     * @return the request number
+     * @throws EngineException.NotPermitted if the user is not authorised or the change cannot be applied; the code
+     *     gives the reason, and {@code nodes.no-quorum} lists the unreachable nodes
      */
     String propose(Actor actor, List<String> changes);
 
-    /** Takes an order back, or declines it. */
+    /** Withdraws or declines a change request. */
     void decline(Actor actor, String order);
 
     /**
-     * Confirms what somebody else proposed. The nodes then change by themselves: a new one votes once it has caught up.
+     * Confirms another user's proposal. The nodes then apply it automatically; a new node votes once it has caught up.
      *
-     * @param changes as this person has read them; others are not confirmed
-     * @throws EngineException.NotPermitted as {@link #propose}; {@code nodes.same-person} and {@code nodes.same-member} if
-     *     it takes somebody else, or another node to sign in at
+     * @param changes the changes that the user reviewed; must match the proposal
+     * @throws EngineException.NotPermitted as for {@link #propose}; {@code nodes.same-person} or
+     *     {@code nodes.same-member} if a different user or sign-in node is required
      */
     void confirm(Actor actor, String order, List<String> changes);
 
-    /** Where an order stands. */
+    /** The state of a change request. */
     enum State {
         PROPOSED,
         DECLINED,
         ORDERED,
-        /** Another order has changed the nodes since; propose it anew. */
+        /** Another request has changed the membership since; this one must be proposed again. */
         STALE
     }
 
     /**
-     * @param cluster whether the node belongs to one; otherwise there is nothing to order
+     * @param cluster whether the node belongs to a cluster; if not, membership cannot be changed
      * @param orders newest first, at most fifty
      */
     record Overview(boolean cluster, List<Roster.Node> nodes, List<Order> orders, Version version) {
@@ -58,10 +57,10 @@ public interface Nodes {
     }
 
     /**
-     * Versions of the schema (ADR 0030).
+     * Schema versions (ADR 0030).
      *
-     * @param inForce by the ledger
-     * @param newest that this node's program has; the order {@code upgrade N} puts it in force
+     * @param inForce the active version according to the ledger
+     * @param newest the latest version this node supports; the change {@code upgrade N} activates it
      */
     record Version(int inForce, int newest) {}
 
@@ -72,6 +71,9 @@ public interface Nodes {
         }
     }
 
-    /** @param by person id @param node at which they were signed in */
+    /**
+     * @param by person id
+     * @param node the node on which the user was signed in
+     */
     record Step(String by, String node, Instant at) {}
 }

@@ -4,45 +4,50 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A way by which {@linkplain Notices notices} leave the house: e-mail, text messages, a messenger. All nodes of a cluster
- * should be {@linkplain EngineConfig#notifying given} the same ones; whoever leads sends.
+ * A delivery channel for {@linkplain Notices notifications}, such as e-mail, SMS or a messenger. All nodes of a cluster
+ * should be {@linkplain EngineConfig#notifying configured} with the same channels; only the leader sends.
  *
- * <p>A notice is handed over <b>at most once</b>, unless the channel says that it certainly did not take it. That it is
- * about to be handed over is committed first, so a leader that dies then leaves it unconfirmed, and no other repeats it.
- * Several are sent at once, on threads of their own and outside any transaction. A channel must bound its own waiting;
- * while it waits it holds up only itself. It must not log addresses.
+ * <p>Delivery is <b>at most once</b>: a notification is retried only if the channel reports that it definitely was not
+ * accepted. The intent to send is committed first, so if the leader crashes, the notification stays unconfirmed and is
+ * not resent.
+ *
+ * <p>Sends run concurrently on dedicated threads, outside any transaction. A channel must enforce its own timeouts, and
+ * a slow channel blocks no other. It must not log addresses.
  */
 public interface NoticeChannel {
 
-    /** Lower-case letters, at most 32, e.g. {@code mail}. Contacts are kept under it, so it never changes. */
+    /**
+     * Returns up to 32 lower-case letters, e.g. {@code mail}. Contacts are stored under this name, so it must never
+     * change.
+     */
     String name();
 
-    /** Whether this looks like an address of the channel; asks nobody. */
+    /** Returns whether the address is syntactically valid for this channel. Makes no remote calls. */
     boolean accepts(String address);
 
-    /** An exception counts as {@link Outcome#UNKNOWN}. */
+    /** Sends a notification. An exception counts as {@link Outcome#UNKNOWN}. */
     Outcome send(Letter letter);
 
     /**
-     * Sends the code by which somebody shows that an address is theirs; it is tried once. A stranger may get it, so
-     * nothing is said of a person or a case.
+     * Sends an address verification code, without retries. The message must not mention a person or case, because a
+     * third party may receive it.
      *
-     * @param code digits, which must not be logged
-     * @param at when it was drawn
+     * @param code digits; must not be logged
+     * @param at when the code was generated
      */
     Outcome sendCode(Notices.Contact to, String code, Instant at);
 
-    /** @param texts those of the case's model in the contact's language, see {@link Models#texts} */
+    /** @param texts the texts of the case's model in the contact's language; see {@link Models#texts} */
     record Letter(Notices.Contact to, Notices.Notice notice, Map<String, String> texts) {}
 
     enum Outcome {
-        /** The other side has taken it. */
+        /** The remote system accepted the message. */
         SENT,
-        /** It certainly has not, and may later: tried again after 10 seconds, twice as long each time, for a day. */
+        /** Definitely not accepted, but may be later. Retried for a day, with a delay that doubles from 10 seconds. */
         NOT_NOW,
-        /** It never will. */
+        /** Permanently rejected. */
         REFUSED,
-        /** It may have. */
+        /** The message may or may not have been accepted. */
         UNKNOWN
     }
 }

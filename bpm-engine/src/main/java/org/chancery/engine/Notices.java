@@ -9,25 +9,25 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What applicants are told (ADR 0037). Each change of what the public sees of a case makes one notice, in the transaction
- * that makes the change; so does a date that passes. A notice holds no personal data and no words: those are put when it
- * is shown or sent. Everybody is answered with their own only. Thread-safe.
+ * Manages notifications to applicants (ADR 0037). Each change to a case's public state creates one notification in the
+ * same transaction, as does a missed deadline. A notification contains no personal data and no text; the text is
+ * rendered when it is shown or sent. Users can access only their own. Thread-safe.
  */
 public interface Notices {
 
-    /** As many notices as one answer holds. */
+    /** Maximum number of notifications in one response. */
     int MOST = 500;
 
-    /** The languages in which notices are sent. */
+    /** The languages in which notifications are sent. */
     Set<String> LANGUAGES = Set.of("zh-CN", "en");
 
-    /** So many codes one person can have sent through a channel, in the 24 hours from the first. */
+    /** Maximum number of verification codes per user and channel within 24 hours of the first. */
     int CODES_A_DAY = 5;
 
-    /** How long a code confirms its address. */
+    /** The lifetime of a verification code. */
     Duration CODE_LIFE = Duration.ofMinutes(30);
 
-    /** How the name of a personal field ends that holds an address, as {@link Erasures} lists it. */
+    /** Name suffix of the personal fields that hold an address, as listed by {@link Erasures}. */
     String ADDRESS_FIELD = "@notices";
 
     Comparator<Notice> NEWEST_FIRST = Comparator.comparing(Notice::at)
@@ -35,82 +35,85 @@ public interface Notices {
             .thenComparing(Notice::number)
             .reversed();
 
-    /** This person's notices, newest first, {@link #MOST} at most. */
+    /** Returns up to {@link #MOST} of the user's notifications, newest first. */
     List<Notice> list(Actor actor, int limit);
 
-    /** How many of them they have not marked as read. */
+    /** Returns the number of the user's unread notifications. */
     int unread(Actor actor);
 
-    /** @param ids {@linkplain Notice#id of notices}; those of other persons, and those that are read, are passed over */
+    /**
+     * @param ids {@linkplain Notice#id notification ids}; those already read or belonging to other users are ignored
+     */
     @Changes
     void markRead(Actor actor, Set<String> ids);
 
-    /** The names of the channels through which this node sends. */
+    /** Returns the names of this node's channels. */
     List<String> channels();
 
-    /** Where this person is reached; nothing once they are erased. */
+    /** Returns the user's verified contacts; empty once the user is erased. */
     List<Contact> contacts(Actor actor);
 
-    /** The addresses of this person that wait for their code, one at most for each channel. */
+    /** Returns the user's addresses awaiting verification, at most one per channel. */
     List<Contact> offered(Actor actor);
 
     /**
-     * Sends a code to an address, and nothing else until that is {@linkplain #confirm confirmed}; meanwhile notices go
-     * where they went. The address is sealed under the applicant's key. An earlier code of this channel is void. Waits a
-     * few seconds at most for the channel.
+     * Sends a verification code to an address and invalidates any earlier code for the channel. Until the address is
+     * {@linkplain #confirm confirmed}, notifications still go to the previous one. The address is encrypted with the
+     * applicant's key. Waits at most a few seconds for the channel.
      *
-     * @throws EngineException.InvalidInput if the channel cannot use the address, or there is no such channel or language
-     * @throws EngineException.NotPermitted if they have no case, through which alone they could be erased; if they asked
-     *     for {@link #CODES_A_DAY} codes already; or if the channel says at once that it did not take the code
+     * @throws EngineException.InvalidInput if the address is invalid for the channel, or the channel or language is
+     *     unknown
+     * @throws EngineException.NotPermitted if the user has no case (erasure is only possible through a case), has
+     *     already requested {@link #CODES_A_DAY} codes, or the channel immediately rejects the code
      */
     @Changes
     void offer(Actor actor, Contact contact);
 
     /**
-     * Has notices sent to the address that was offered, and with them the newest of each open case that has not gone this
-     * way. May be repeated while the code holds.
+     * Confirms the pending address, and sends it each open case's latest notification that has not gone through this
+     * channel. May be repeated while the code is valid.
      *
-     * @throws EngineException.InvalidInput if it is not that code, or none holds: it does for {@link #CODE_LIFE}, and until
-     *     five wrong ones were tried
+     * @throws EngineException.InvalidInput if the code is wrong or no longer valid; it expires after {@link #CODE_LIFE}
+     *     or five wrong attempts
      */
     @Changes
     void confirm(Actor actor, String channel, String code);
 
     /**
-     * For the nodes themselves, and offered by no way in: gives a shard an address that was confirmed in another one.
+     * Copies an address confirmed in one shard to another. Internal; no endpoint exposes it.
      *
-     * @throws EngineException.NotPermitted by the engine of all shards, unless it is among the {@link #contacts}
+     * @throws EngineException.NotPermitted from the sharded engine, unless the address is among the {@link #contacts}
      */
     @Changes
     void sendTo(Actor actor, Contact contact);
 
-    /** Nothing more is sent to this person through a channel, and its code is void. */
+    /** Stops sending to the user through a channel and invalidates its verification code. */
     @Changes
     void stopSending(Actor actor, String channel);
 
-    /** What happened. */
+    /** The event that caused a notification. */
     enum Kind {
         RECEIVED,
         /** The case waits for its applicant. */
         ASKED,
-        /** It is the office's turn again. */
+        /** The case is back with the office. */
         CONTINUED,
         PAUSED,
         RESUMED,
         /** The promised or the statutory date has moved. */
         RESCHEDULED,
-        /** The date that was told has passed. */
+        /** The announced deadline has passed. */
         LATE,
-        /** There is a decision, and something is left to do. */
+        /** A decision was made, but steps remain. */
         DECIDED,
         CLOSED
     }
 
     /**
-     * @param number counts the notices of its case, from 1
-     * @param status of the case at that moment
-     * @param due by when the next thing is to happen; empty if nothing is, or nobody can tell
-     * @param deliveries what became of it, by the name of each channel that it was meant for
+     * @param number the sequence number within the case, starting at 1
+     * @param status the case's status at that time
+     * @param due the deadline for the next step; empty if there is none or it is unknown
+     * @param deliveries the delivery status by name of each target channel
      */
     record Notice(
             String caseNumber,
@@ -123,26 +126,26 @@ public interface Notices {
             boolean read,
             Map<String, Delivery> deliveries) {
 
-        /** The same on every node and at every attempt; letters, digits, hyphens and a point. */
+        /** Returns an id that is stable across nodes and attempts. It has letters, digits, hyphens and one dot. */
         public String id() {
             return caseNumber + "." + number;
         }
     }
 
-    /** What became of a notice in one channel. */
+    /** The delivery status of a notification in one channel. */
     enum Delivery {
         WAITING,
-        /** It is being handed over, or was and nobody learnt the outcome. It is never sent again. */
+        /** Being sent, or sent with an unknown outcome. Never retried. */
         UNCONFIRMED,
         SENT,
-        /** Refused for good, tried for a day, or its address is gone. */
+        /** Permanently rejected, abandoned after a day of retries, or its address was removed. */
         NOT_SENT
     }
 
     /** @param language one of {@link #LANGUAGES} */
     record Contact(String channel, String address, String language) {
 
-        /** Without the address: arguments may be logged. */
+        /** Omits the address, because arguments may be logged. */
         @Override
         public String toString() {
             return "Contact[" + channel + ", " + language + "]";

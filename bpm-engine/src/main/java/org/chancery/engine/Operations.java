@@ -6,14 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Mending running cases: incidents, variables, tokens, versions (ADR 0035). For process operators and administrators;
- * auditors read batches, and order those that {@linkplain Act#records record deviations}. Anybody else gets {@link
- * EngineException.NotPermitted}, and so does whoever would change a case of their own. Each act is a named transition
- * with role and ground. None takes a step from the person who has to do it. Thread-safe.
+ * Repairs running cases: incidents, variables, tokens and versions (ADR 0035). Restricted to process operators and
+ * administrators; auditors can read batches and submit those that {@linkplain Act#records record deviations}. Other
+ * users, and anyone changing their own case, get {@link EngineException.NotPermitted}.
+ *
+ * <p>Each command is recorded as a named transition with the actor's role and reason. No command can bypass a step that
+ * a person must perform. Thread-safe.
  */
 public interface Operations {
 
-    /** Why it is done. A code, since it stands in public records for ever. */
+    /** The reason for an intervention. It is a code because it appears permanently in public records. */
     enum Ground {
         FAULT_MENDED,
         FAULT_SOUGHT,
@@ -24,119 +26,119 @@ public interface Operations {
         MAINTENANCE
     }
 
-    /** What is stuck, by cause; the most incidents first. */
+    /** Returns the incidents grouped by cause, largest group first. */
     List<Cause> causes(Actor actor);
 
-    /** The oldest incidents of a cause, at most {@link Cases#MOST}; none if it is gone. */
+    /** Returns up to {@link Cases#MOST} of a cause's oldest incidents; empty if the cause is resolved. */
     List<Incident> incidents(Actor actor, String cause, int limit);
 
-    /** Where in the code a job failed, without any exception's words; empty for a worker's task. */
+    /** Returns a failed job's stack trace without exception messages; empty for an external task. */
     Optional<String> trace(Actor actor, String incident);
 
     /**
-     * Tells other operators something about a cause, instead of what was told before. It is sealed, and gone once its
-     * author or a person of the cause's oldest hundred cases is erased.
+     * Saves a note on a cause for other operators, replacing the previous one. It is encrypted, and becomes unreadable
+     * when its author or a person in the cause's oldest 100 cases is erased.
      *
-     * @throws EngineException.InvalidInput unless it names nobody: see {@link Seals#propose}
+     * @throws EngineException.InvalidInput if the text may identify a person; see {@link Seals#propose}
      */
     @Changes
     void note(Actor actor, String cause, String text);
 
     /**
-     * Gives a failed job or a worker's task one more attempt.
+     * Gives a failed job or external task one more attempt.
      *
-     * @throws EngineException.AlreadyDone if it is not stuck any more
+     * @throws EngineException.AlreadyDone if the incident is already resolved
      */
     @Changes
     void retry(Actor actor, String incident, Ground ground);
 
-    /** A case as far as it can be changed by hand. */
+    /** Returns the parts of a case's state that an operator can change. */
     Course course(Actor actor, String caseNumber);
 
     /**
-     * Corrects a variable of the case's own process; the record commits to both values.
+     * Corrects a variable in the case's root process. The record commits to the old and new values.
      *
-     * @param before as {@link Variable#value} told it
-     * @throws EngineException.AlreadyDone if it has another value by now
-     * @throws EngineException.NotPermitted if it has a {@link Lock}
+     * @param before the expected current value, from {@link Variable#value}
+     * @throws EngineException.AlreadyDone if the value has changed since
+     * @throws EngineException.NotPermitted if the variable has a {@link Lock}
      */
     @Changes
     void edit(Actor actor, String caseNumber, String name, String before, String after, Ground ground);
 
     /**
-     * Cancels, adds or moves tokens. Witnesses name this a deviation, which two persons have to record.
+     * Cancels, adds or moves tokens. Witnesses report this as a deviation, which two people must record.
      *
-     * @throws EngineException.AlreadyDone if the case stands elsewhere by now
-     * @throws EngineException.NotPermitted if it would pass a task, a decision or a deadline, carry out a decision
-     *     again, or end the case
+     * @throws EngineException.AlreadyDone if the tokens have moved since
+     * @throws EngineException.NotPermitted if it would skip a task, decision or deadline, carry out a decision again,
+     *     or end the case
      */
     @Changes
     void modify(Actor actor, String caseNumber, Move move, Ground ground);
 
     /**
-     * Takes a running case that is not decided back to its beginning, with what was entered; otherwise as {@link #modify}.
+     * Restarts a running, undecided case with its entered data; otherwise like {@link #modify}.
      *
-     * @param seen {@link Course#tokens}
+     * @param seen the expected {@link Course#tokens}
      */
     @Changes
     void restart(Actor actor, String caseNumber, List<String> seen, Ground ground);
 
-    /** Halts a case with the processes that it called, or lets it go on. Its legal clock runs on. */
+    /** Suspends or resumes a case and its called processes. Its legal clock keeps running. */
     @Changes
     void suspend(Actor actor, String caseNumber, boolean suspended, Ground ground);
 
-    /** Each service with its versions, by key. */
+    /** Returns each service with its versions, sorted by key. */
     List<Service> services(Actor actor);
 
-    /** Stops a service from taking applications, in all its versions and shards, or lets it take them again. */
+    /** Suspends or resumes new applications for a service, in all versions and shards. */
     @Changes
     void suspendService(Actor actor, String service, boolean suspended, Ground ground);
 
-    /** What a {@linkplain Request#migration migration} would do to the elements at which cases stand. */
+    /** Previews how a {@linkplain Request#migration migration} would map the elements with active cases. */
     List<Mapping> mappings(Actor actor, Request migration);
 
     /**
-     * Exactly what a request would reach now. Nothing is changed.
+     * Returns exactly the items that a request would affect now. Read-only.
      *
-     * @throws EngineException.NotPermitted for a migration that one of its {@link #mappings} blocks
+     * @throws EngineException.NotPermitted if one of a migration's {@link #mappings} blocks it
      */
     DryRun dryRun(Actor actor, Request request);
 
     /**
-     * Orders what a dry run showed, and nothing that came since. Whoever leads works it off, each item once and in a
-     * record of its own, in the name of this person.
+     * Submits a batch with exactly the items of a dry run. The leader processes each item once, in its own record, on
+     * behalf of the actor.
      *
-     * @param batch a random UUID; a repeated call with it orders nothing more
+     * @param batch a random UUID that serves as the idempotency key
      */
     @Changes
     void order(Actor actor, String batch, DryRun shown, Ground ground);
 
-    /** The newest hundred, newest first. */
+    /** Returns the latest 100 batches, newest first. */
     List<Batch> batches(Actor actor);
 
-    /** Empty if there is none of this id. */
+    /** Finds a batch by id. */
     Optional<Batch> batch(Actor actor, String batch);
 
-    /** Items that were refused, and those that were retried and are stuck again. */
+    /** Returns the items that were rejected, or were retried and failed again. */
     List<Failure> failures(Actor actor, String batch);
 
-    /** @throws EngineException.AlreadyDone if the batch is in no state for it */
+    /** @throws EngineException.AlreadyDone if the batch's state does not allow the operation */
     @Changes
     void steer(Actor actor, String batch, Steering how, Ground ground);
 
-    /** Who failed. */
+    /** The source of an incident. */
     enum Source {
         JOB,
         WORKER,
-        /** A message of another case, which is offered again by itself. */
+        /** A message from another case. It is redelivered automatically. */
         MESSAGE
     }
 
     /**
-     * Incidents at one element of one process, of any version, that failed in the same way.
+     * A group of incidents with the same failure at the same element of a process, in any version.
      *
-     * @param definitionId one of the versions, for the element's name
-     * @param failure which exception, and where; it names nobody
+     * @param definitionId one of the versions, used to look up the element's name
+     * @param failure the exception type and location; contains no personal data
      */
     record Cause(
             String id,
@@ -159,14 +161,14 @@ public interface Operations {
     record Note(String text, String by, Instant at) {}
 
     /**
-     * @param id of what failed: the same however often it does
-     * @param caseNumber empty for a process that belongs to no case
+     * @param id id of the failed item; stable across repeated failures
+     * @param caseNumber empty if the process belongs to no case
      */
     record Incident(String id, String caseNumber, String element, Source source, Instant at) {}
 
     /**
-     * @param tokens elements at which it stands, sorted; one for each token
-     * @param targets elements before which a token may be put, if the right ones are cancelled
+     * @param tokens the active elements, sorted, one entry per token
+     * @param targets the elements before which a token may be started, provided the right tokens are cancelled
      */
     record Course(
             String definitionId,
@@ -178,14 +180,14 @@ public interface Operations {
             List<Incident> incidents,
             List<Variable> variables) {}
 
-    /** @param value as text, a moment as ISO 8601; empty if it has none, or if it is personal or the engine's own */
+    /** @param value the value as text, with instants in ISO 8601; empty if it is null, personal or internal */
     record Variable(String name, String value, Optional<Lock> lock) {}
 
-    /** Why a variable is not an operator's to change. */
+    /** The reason an operator may not change a variable. */
     enum Lock {
         RESERVED,
         PERSONAL,
-        /** An official enters it, or has completed a task that showed it; or no form takes it in: the office computes it. */
+        /** An official enters it or has completed a task that showed it, or it is computed and in no form. */
         DECIDED,
         /** A condition, a decision, a timer or an assignment reads it. */
         STEERS,
@@ -194,50 +196,50 @@ public interface Operations {
     }
 
     /**
-     * @param seen {@link Course#tokens}
-     * @param cancel elements whose tokens all go
-     * @param begin elements before which one is put
+     * @param seen the expected {@link Course#tokens}
+     * @param cancel the elements whose tokens are all cancelled
+     * @param begin the elements before which a token is started
      */
     record Move(List<String> seen, List<String> cancel, List<String> begin) {}
 
     /** @param versions newest first */
     record Service(String key, boolean suspended, List<Version> versions) {}
 
-    /** @param open cases that run under it or have called it, the suspended ones among them */
+    /** @param open the number of cases that run under or have called this version, including suspended ones */
     record Version(int number, String definitionId, long open, long suspended) {}
 
     /**
-     * One element at which cases stand.
+     * The migration of one element with active cases.
      *
-     * @param target what it becomes; empty if nothing does
-     * @param choices what it may be mapped to; none if the new version has it under the same id
-     * @param obstacle message code of why this blocks the migration
+     * @param target the element it maps to; empty if none
+     * @param choices the possible targets; empty if the new version has the same id
+     * @param obstacle message code of the problem that blocks the migration
      */
     record Mapping(
             String element, long cases, Optional<String> target, List<String> choices, Optional<String> obstacle) {}
 
-    /** What a batch does to each item. */
+    /** The action that a batch applies to each item. */
     enum Act {
         RETRY,
         MIGRATE,
         SUSPEND,
         RESUME,
-        /** {@link Seals#propose} for the deviation that a migration has left, with the name of the order's ground. */
+        /** Calls {@link Seals#propose} for a migration's deviation, with the name of the batch's reason. */
         PROPOSE,
-        /** {@link Seals#confirm} of that, if it is the ground of this order too. */
+        /** Calls {@link Seals#confirm} for that proposal, if its reason matches this batch's. */
         CONFIRM;
 
-        /** Whether it is a step of recording deviations: auditors and administrators order and steer those. */
+        /** Returns whether the action records deviations. Auditors and administrators manage such batches. */
         public boolean records() {
             return this == PROPOSE || this == CONFIRM;
         }
     }
 
     /**
-     * What is asked of many at once; made by one of its factories.
+     * A batch request. Create it with one of the factory methods.
      *
-     * @param subject id of a cause or of a migration's batch, or key of a process
-     * @param renamed element of the old version to the one that takes its place
+     * @param subject a cause id, a migration's batch id or a process key
+     * @param renamed maps elements of the old version to their replacements
      */
     record Request(Act act, String subject, int from, int to, Map<String, String> renamed) {
 
@@ -257,13 +259,13 @@ public interface Operations {
             return new Request(suspended ? Act.SUSPEND : Act.RESUME, service, version, 0, Map.of());
         }
 
-        /** Reaches what this migration has done, but for the cases that a {@link #confirmation} has reached. */
+        /** Selects the cases that a batch migrated, except those already covered by a {@link #confirmation}. */
         public static Request proposal(Batch migration) {
             Request done = migration.request();
             return new Request(Act.PROPOSE, migration.id(), done.from(), done.to(), done.renamed());
         }
 
-        /** Reaches those of them for which a ground was given. */
+        /** Selects the migrated cases for which a reason was proposed. */
         public static Request confirmation(Batch proposal) {
             Request given = proposal.request();
             return new Request(Act.CONFIRM, given.subject(), given.from(), given.to(), given.renamed());
@@ -271,17 +273,17 @@ public interface Operations {
     }
 
     /**
-     * @param items at most {@link #MOST} of each shard, the oldest
-     * @param left how many more match, for a further batch
+     * @param items the oldest items, at most {@link #MOST} per shard
+     * @param left the number of further matches, which need another batch
      */
     record DryRun(Request request, List<Item> items, long left) {
         public static final int MOST = 2_000;
     }
 
-    /** @param id of an incident, or a case's number */
+    /** @param id an incident id or a case number */
     record Item(String shard, String id, String caseNumber) {}
 
-    /** Of a batch; what several shards work on has the first state that any of them has. */
+    /** The state of a batch. Across shards, the first state in this order that any shard has applies. */
     enum State {
         RUNNING,
         PAUSED,
@@ -289,13 +291,13 @@ public interface Operations {
         FINISHED
     }
 
-    /** What can be done to a batch. */
+    /** An operation on a batch. */
     enum Steering {
         PAUSE,
         RESUME,
-        /** What was done stays done. */
+        /** Stops the batch without undoing completed items. */
         CANCEL,
-        /** Its {@link #failures} are tried again, in the name of whoever asks for that. */
+        /** Retries the batch's {@link #failures} on behalf of the caller. */
         REPEAT;
 
         public boolean fits(State state) {
@@ -309,7 +311,7 @@ public interface Operations {
     }
 
     /**
-     * @param service key of the process that it is about
+     * @param service key of the affected process
      * @param by person id
      */
     record Batch(
@@ -325,8 +327,8 @@ public interface Operations {
             long failed) {}
 
     /**
-     * @param code of the refusal's text
-     * @param element that the text names; empty if it names none
+     * @param code the error's message code
+     * @param element the element that the message refers to; empty if none
      */
     record Failure(String caseNumber, String code, String element) {}
 }

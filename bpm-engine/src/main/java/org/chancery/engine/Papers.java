@@ -8,22 +8,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What lies in a case's folder besides its forms: drafts, documents, comments, the office's own status (ADR 0032).
+ * Manages a case's form drafts, documents, comments and internal status (ADR 0032).
  *
- * <p>Documents are part of the case: its applicant sees them all, and its trail tells of each. Drafts, comments and the
- * internal status are an office's own. Their records name no case, so no trail, receipt or page of a case holds them.
+ * <p>Documents are part of the case: the applicant sees all of them, and each appears in the audit trail. Drafts,
+ * comments and the internal status are private to an office. Their records do not reference the case, so they appear in
+ * none of its audit trails, receipts or proof pages.
  *
- * <p>A case that the actor may not know of is answered with {@link EngineException.NotFound}. Any thread may call.
+ * <p>Methods throw {@link EngineException.NotFound} if the case is not visible to the actor. Thread-safe.
  */
 public interface Papers {
 
-    /** Of a comment, in UTF-16 units. */
+    /** Maximum length of a comment, in UTF-16 code units. */
     int LONGEST_COMMENT = 2_000;
 
-    /** As many comments as one person may write in one case, withdrawn ones included. */
+    /** Maximum number of comments per user and case, including withdrawn ones. */
     int MOST_COMMENTS = 100;
 
-    /** As many mentions as one answer holds. */
+    /** Maximum number of mentions in one response. */
     int MOST = 200;
 
     /** The order of mentions: unread ones first, then the newest. */
@@ -31,39 +32,40 @@ public interface Papers {
             Comparator.comparing(Mention::read).thenComparing(Mention::at, Comparator.reverseOrder());
 
     /**
-     * What this person has saved of a task's form, without what is about somebody who was erased since. A deputy
-     * who has saved nothing yet is given the draft of whom they stand in for.
+     * Returns the user's draft of a task's form, without data about people who have since been erased. A deputy without
+     * a draft gets the absent user's.
      *
-     * @throws EngineException.NotPermitted unless they hold the task, or stand in for whoever does
+     * @throws EngineException.NotPermitted unless the user is the assignee or their substitute
      */
     Optional<Draft> draft(Actor actor, String taskId);
 
     /**
-     * Replaces this person's draft. Nothing is validated, and no variable of the process is touched. It stays while the
-     * task does, also if the task is given back. Saving the same again makes no record.
+     * Replaces the user's draft without validating it or changing process variables. The draft lasts as long as the
+     * task, even if the task is released. Saving identical values creates no record.
      *
-     * @param values JSON values by field key; what the form does not take in is dropped, and none removes the draft
-     * @throws EngineException.NotPermitted unless they hold the task, if it is longer than any form can be, or
-     *     beyond their {@link Allowance}; the last draft stays then
+     * @param values JSON values by field key; keys that are not form inputs are dropped, and an empty map deletes the
+     *     draft
+     * @throws EngineException.NotPermitted if the user is not the assignee, the draft exceeds the maximum form size, or
+     *     their {@link Allowance} is exhausted; the previous draft is retained
      */
     @Changes
     void saveDraft(Actor actor, String taskId, Map<String, Object> values);
 
-    /** A case's papers, as far as this person may see them. */
+    /** Returns the case's documents and comments that the user may see. */
     Folder folder(Actor actor, String caseNumber);
 
-    /** Which documents are taken in. */
+    /** Returns the policy for accepted documents. */
     DocumentRules rules();
 
     /**
-     * Adds a document to an open case; for its applicant, and for departments that have or had a task in it.
+     * Adds a document to an open case. Restricted to the applicant and departments that have or had a task in it.
      *
-     * @param name the file's; its ending is made to fit what the content is
-     * @param about {@linkplain Party#id ids} of the {@linkplain Folder#parties parties} with any of whom it is to be
-     *     erased, as it is with the applicant and whomever its name names; if there are none, all of them
-     * @return the document's id
-     * @throws EngineException.NotPermitted also if it offends against the {@link #rules}, or could not be scanned
-     * @throws EngineException.AlreadyDone if this person has attached the very same already
+     * @param name the file name; its extension is corrected to match the content
+     * @param about {@linkplain Party#id ids} of the {@linkplain Folder#parties parties} whose erasure also erases the
+     *     document, besides the applicant and anyone named in the file name; empty for all parties
+     * @return the document id
+     * @throws EngineException.NotPermitted also if the document violates the {@link #rules} or could not be scanned
+     * @throws EngineException.AlreadyDone if the user has already attached an identical document
      */
     @Changes
     String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about);
@@ -75,24 +77,24 @@ public interface Papers {
     }
 
     /**
-     * A document's content, checked against the commitment in its record.
+     * Returns a document's content, verified against the commitment in its record.
      *
-     * @throws EngineException.NotPermitted unless this person's {@link #folder} shows it
+     * @throws EngineException.NotPermitted unless it is shown in the user's {@link #folder}
      */
     Content content(Actor actor, String caseNumber, String documentId);
 
-    /** Takes back a document that this person attached, while the case is open. That there was one stays known. */
+    /** Withdraws the user's own document from an open case. It remains listed as withdrawn. */
     @Changes
     void withdrawDocument(Actor actor, String caseNumber, String documentId);
 
     /**
-     * Adds a comment, for those of the actor's organisation who work on the case, and for whoever it mentions.
+     * Adds a comment, visible to members of the actor's organisation who work on the case and to mentioned users.
      *
-     * @param about {@linkplain Party#id ids} of the {@linkplain Folder#parties parties} with any of whom it is to be
-     *     erased, as it is with the applicant and whomever it names by a whole name or number
-     * @return the comment's id
-     * @throws EngineException.NotPermitted if the actor, or somebody mentioned, does not work on the case; beyond
-     *     {@link #MOST_COMMENTS} or their {@link Allowance}
+     * @param about {@linkplain Party#id ids} of the {@linkplain Folder#parties parties} whose erasure also erases the
+     *     comment, besides the applicant and anyone whose full name or number it contains
+     * @return the comment id
+     * @throws EngineException.NotPermitted if the actor or a mentioned user does not work on the case, or
+     *     {@link #MOST_COMMENTS} or the actor's {@link Allowance} is exceeded
      */
     @Changes
     String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about);
@@ -103,21 +105,23 @@ public interface Papers {
         return commentAbout(actor, caseNumber, text, mentioned, Set.of());
     }
 
-    /** Takes back a comment of this person's own, with its mentions. That there was one stays known. */
+    /** Withdraws the user's own comment and its mentions. It remains listed as withdrawn. */
     @Changes
     void withdrawComment(Actor actor, String caseNumber, String commentId);
 
-    /** Where this person was mentioned, in cases that they still work on: {@link #UNREAD_FIRST}, {@link #MOST}. */
+    /**
+     * Returns up to {@link #MOST} mentions of the user in cases they still work on, sorted by {@link #UNREAD_FIRST}.
+     */
     List<Mention> mentions(Actor actor);
 
-    /** How many of their {@link #mentions} are unread. */
+    /** Returns the number of the user's unread {@link #mentions}. */
     int unreadMentions(Actor actor);
 
-    /** This person has read the comments of a case that mention them. */
+    /** Marks the user's mentions in a case as read. */
     @Changes
     void readMentions(Actor actor, String caseNumber);
 
-    /** Says how the actor's organisation stands with an open case. Its public status stays as it is. */
+    /** Sets an open case's internal status for the actor's organisation. The public status is unchanged. */
     @Changes
     void setInternalStatus(Actor actor, String caseNumber, InternalStatus status);
 
@@ -126,41 +130,45 @@ public interface Papers {
 
     /**
      * @param documents oldest first
-     * @param mayAttach whether this person may add one now
-     * @param internal empty for the applicant, and for whoever sees the case without working on it
-     * @param parties whom this person can say that a paper is about, the applicant first
+     * @param mayAttach whether the user may add a document now
+     * @param internal empty for the applicant and for viewers who do not work on the case
+     * @param parties the people whom the user can link to a document or comment, applicant first
      */
     record Folder(List<Document> documents, boolean mayAttach, Optional<Internal> internal, List<Party> parties) {}
 
     /**
-     * Somebody whom a paper can be about.
+     * A person whom a document or comment can be about.
      *
-     * @param id {@link #APPLICANT}, {@link #NEWCOMER}, or the name of the person's first field
-     * @param labels of that field by language tag; none for the other two
-     * @param name what it holds; empty unless the reader may see that
+     * @param id {@link #APPLICANT}, {@link #NEWCOMER} or the name of the person's first field
+     * @param labels that field's labels by language tag; empty for the two constants
+     * @param name that field's value; empty unless the user may see it
      */
     record Party(String id, Map<String, String> labels, String name) {
 
         public static final String APPLICANT = "(applicant)";
 
-        /** Whoever a later form brings into the case; of each list of persons the next five. */
+        /** Any person whom a later form adds to the case; for each list of persons, the next five. */
         public static final String NEWCOMER = "(newcomer)";
     }
 
-    /** What an organisation keeps to itself. @param comments oldest first */
+    /**
+     * Case data that is private to an organisation.
+     *
+     * @param comments oldest first
+     */
     record Internal(InternalStatus status, List<Comment> comments) {}
 
-    /** Whether what somebody attached or wrote can be read by this person, or why not. */
+    /** Indicates whether the user can read a document or comment and, if not, why. */
     enum State {
         SHOWN,
         HIDDEN,
         ERASED,
-        /** Its key is not here: the node was restored without the keys of persons, or cannot get a new one yet. */
+        /** The key is unavailable: the node was restored without subject keys, or cannot fetch a new key yet. */
         UNREADABLE,
         WITHDRAWN
     }
 
-    /** What a document is, by its content. */
+    /** The file type, detected from the content. */
     enum Type {
         PDF("application/pdf", "pdf"),
         JPEG("image/jpeg", "jpg"),
@@ -188,13 +196,13 @@ public interface Papers {
     }
 
     /**
-     * @param name empty unless it is shown
+     * @param name empty unless the document is shown
      * @param size in bytes
      * @param by person id
-     * @param scanned whether a virus scanner has seen it
-     * @param commitment as its record has it: HMAC-SHA-256 of the content under the salt, base64url
-     * @param salt in hexadecimal; empty unless it is shown
-     * @param about those of the folder's parties with any of whom it is erased; none unless it is shown
+     * @param scanned whether it was scanned for viruses
+     * @param commitment as in its record: HMAC-SHA-256 of the content keyed with the salt, base64url
+     * @param salt hexadecimal; empty unless shown
+     * @param about the parties whose erasure also erases it; empty unless shown
      */
     record Document(
             String id,
@@ -214,13 +222,17 @@ public interface Papers {
     record Content(String name, Type type, byte[] bytes) {}
 
     /**
-     * @param text empty unless it is shown
+     * @param text empty unless the comment is shown
      * @param by person id
-     * @param unread whether it mentions the reader, who has not said that they have read it
+     * @param unread whether it mentions the user and is not marked as read
      */
     record Comment(String id, State state, String text, String by, String organisation, Instant at, boolean unread) {}
 
-    /** A comment that mentions the reader. @param title what its case is about */
+    /**
+     * A comment that mentions the user.
+     *
+     * @param title the case title
+     */
     record Mention(String caseNumber, String title, Comment comment) {
 
         public boolean read() {
@@ -232,7 +244,7 @@ public interface Papers {
         }
     }
 
-    /** How an office stands with a case, beside what the public is told. */
+    /** An office's internal status for a case, separate from the public status. */
     enum InternalStatus {
         NONE,
         EXAMINING,

@@ -7,52 +7,53 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What applicants think of how their cases were handled (好差评, 国办发〔2019〕51号; ADR 0037). The record of a rating
- * tells service and grade, and is no record of the rated case; which case it was, only its applicant is told, and
- * who follows it up. Nothing changes or removes a rating. Thread-safe.
+ * Manages applicants' ratings of how their cases were handled (好差评, 国办发〔2019〕51号; ADR 0037). A rating's record contains
+ * the service and grade, and does not belong to the rated case. Only the applicant and the staff who follow it up can
+ * see which case was rated. Ratings cannot be changed or deleted. Thread-safe.
  */
 public interface Ratings {
 
     /**
-     * Key of the process that a bad rating starts. It has no start form. It is given the variables {@code grade} and
-     * {@code ratedService} (its name) and the personal fields {@code comment} and {@code phone}; at its end it is asked
-     * for {@code answeredInTime} and for {@code excludedAs}, an {@link Exclusion} in lower case.
+     * Key of the process started by a negative rating. It has no start form. Its inputs are the variables {@code grade}
+     * and {@code ratedService} (the service name) and the personal fields {@code comment} and {@code phone}. Its
+     * outputs are {@code answeredInTime} and {@code excludedAs}, an {@link Exclusion} in lower case.
      */
     String FOLLOW_UP = "evl";
 
-    /** In UTF-16 units. */
+    /** Maximum length of a comment, in UTF-16 code units. */
     int LONGEST_COMMENT = 1000;
 
     /**
-     * Rates a case that has ended. A bad rating opens its follow-up in the same transaction; where that process is not in
-     * force, it is counted all the same.
+     * Rates an ended case. A negative rating opens a follow-up case in the same transaction; if that process is not
+     * deployed, the rating still counts.
      *
-     * @param comment for those who follow up, may be empty; not kept of a rating that has no follow-up
-     * @param phone under which they may call, likewise
-     * @throws EngineException.NotFound unless the case is this person's own
-     * @throws EngineException.NotPermitted if it has not ended, or is a follow-up itself
-     * @throws EngineException.AlreadyDone if it was rated
+     * @param comment for the follow-up staff; may be empty, and is not stored without a follow-up
+     * @param phone a call-back number, treated like the comment
+     * @throws EngineException.NotFound unless the user is the case's applicant
+     * @throws EngineException.NotPermitted if the case has not ended or is itself a follow-up
+     * @throws EngineException.AlreadyDone if it was already rated
      */
     @Changes
     void rate(Actor actor, String caseNumber, Grade grade, String comment, String phone);
 
-    /** Whether {@link #rate} is open to this person; false for all but the applicant, whatever was rated. */
+    /** Returns whether the user may {@link #rate} the case. Always false unless they are the applicant. */
     boolean mayRate(Actor actor, String caseNumber);
 
-    /** This person's own rating of a case; empty for all others. */
+    /** Returns the applicant's own rating of a case; empty for other users. */
     Optional<Rating> of(Actor actor, String caseNumber);
 
     /**
-     * The case that a follow-up is about, while an open task of the follow-up falls to this person. Empty for all others,
-     * for any other case, and for whoever worked on the rated case or belongs to a department that did: they are refused
-     * the follow-up's page and tasks too. Asking leaves no trace in the rated case.
+     * Returns the case that a follow-up is about, while an open follow-up task is available to the user. Empty for
+     * other users and for cases that are not follow-ups. Also empty if the user or their department worked on the rated
+     * case; they cannot access the follow-up's page or tasks either. The query leaves no trace in the rated case.
      */
     Optional<Subject> subject(Actor actor, String followUp);
 
     /**
-     * For everybody: what the public transitions {@code rated} and {@code rating-settled} add up to, by service.
+     * Returns the totals of the public {@code rated} and {@code rating-settled} transitions by service. Needs no
+     * authorisation.
      *
-     * @throws EngineException.NotCurrent if a shard cannot be asked: a part is never given for the whole
+     * @throws EngineException.NotCurrent if a shard is unavailable; partial totals are never returned
      */
     List<Count> counts();
 
@@ -63,28 +64,28 @@ public interface Ratings {
         DISSATISFIED,
         VERY_DISSATISFIED;
 
-        /** 差评. */
+        /** Returns whether this is a negative rating (差评). */
         public boolean isBad() {
             return compareTo(DISSATISFIED) >= 0;
         }
     }
 
-    /** Why a bad rating is not held against the office. */
+    /** The reason a negative rating does not count against the office. */
     enum Exclusion {
         MISTAKEN,
         MALICIOUS
     }
 
-    /** @param fields what the applicant entered and what was decided; none that is personal */
+    /** @param fields the entered and decided values, excluding personal fields */
     record Subject(Cases.Summary summary, String definitionId, List<Cases.Field> fields) {}
 
-    /** @param followUp number of the case that it opened */
+    /** @param followUp the number of the follow-up case */
     record Rating(Grade grade, Instant at, Optional<String> followUp, Optional<Exclusion> excluded) {}
 
     /**
-     * @param grades every rating, the excluded ones too; a grade that nobody gave is left out
-     * @param inTime follow-ups that have ended, and whose call-back was recorded within their limit
-     * @param late all others that have ended
+     * @param grades counts of all ratings, including excluded ones; unused grades are omitted
+     * @param inTime ended follow-ups whose call-back was recorded within the time limit
+     * @param late all other ended follow-ups
      */
     record Count(String service, Map<Grade, Long> grades, Map<Exclusion, Long> excluded, long inTime, long late) {
 
@@ -92,7 +93,7 @@ public interface Ratings {
             return grades.values().stream().mapToLong(Long::longValue).sum();
         }
 
-        /** Bad ratings whose follow-up has not ended, or never began. */
+        /** Returns the number of negative ratings whose follow-up has not ended or never started. */
         public long open() {
             return grades.keySet().stream()
                             .filter(Grade::isBad)
@@ -102,7 +103,7 @@ public interface Ratings {
                     - late;
         }
 
-        /** With another one of the same service. */
+        /** Returns the sum of these and other totals for the same service. */
         public Count plus(Count other) {
             return new Count(
                     service,

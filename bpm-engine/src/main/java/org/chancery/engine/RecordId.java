@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.UUID;
 
-/** A record's id as records and messages write it: the UUID's 16 bytes in base64url without padding (RFC 4648 §5). */
+/** The text form of a record id: the UUID's 16 bytes in base64url without padding (RFC 4648 §5). */
 public final class RecordId {
 
     private RecordId() {}
 
-    /** 22 characters. */
+    /** Formats an id as 22 characters. */
     public static String text(UUID id) {
         byte[] bytes = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits())
@@ -18,7 +18,7 @@ public final class RecordId {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** @throws IllegalArgumentException if it is not written so */
+    /** @throws IllegalArgumentException if the text is malformed */
     public static UUID parse(String text) {
         ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(text));
         if (bytes.remaining() != 2 * Long.BYTES) {

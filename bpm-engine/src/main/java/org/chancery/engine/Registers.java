@@ -3,35 +3,36 @@ package org.chancery.engine;
 import java.util.Optional;
 
 /**
- * Registers that works keep across cases: company names taken, numbers given out. They are gated like the engine's own
- * rows, so a failover neither loses an entry nor gives a number twice. They hold no personal data.
+ * Registers and counters that service task handlers share across cases, such as reserved company names and issued
+ * numbers. They are replicated like the engine's own rows, so a failover neither loses an entry nor issues a number
+ * twice. They hold no personal data.
  *
- * <p>All calls run in the transaction of the work. What another transaction entered at the same time is settled by the
- * database: the later one fails as a whole and, tried again, sees the first one's entry.
+ * <p>All calls run in the handler's transaction. The database resolves concurrent writes: the later transaction fails
+ * and sees the earlier one's entry when retried.
  */
 public interface Registers {
 
-    /** Longest key of a register and longest name of a counter, in UTF-16 units. */
+    /** Maximum length of a register key or counter name, in UTF-16 code units. */
     int MAX_KEY = 255;
 
-    /** The value entered under a key of a register, or empty. */
+    /** Returns the value stored under a key in a register, if any. */
     Optional<String> find(String register, String key);
 
     /**
-     * Enters a value under a key that is free.
+     * Stores a value unless the key is taken.
      *
      * @param register at most 64 characters
-     * @param key at most {@link #MAX_KEY} characters; whoever makes keys of what people enter checks it when they do
+     * @param key at most {@link #MAX_KEY} characters; keys derived from user input must be validated when it is entered
      * @param value at most 1,000 characters
      * @return false, with nothing changed, if the key is taken
      */
     boolean enter(String register, String key, String value);
 
-    /** The number last drawn from a counter, 0 if none was. */
+    /** Returns the last number issued by a counter, or 0 if none. */
     long drawn(String counter);
 
     /**
-     * Draws the next number of a counter: 1, 2, 3, … Never the same twice.
+     * Issues a counter's next number, starting at 1. Numbers are never repeated.
      *
      * @param counter at most {@link #MAX_KEY} characters
      */

@@ -4,15 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A decision of a case, evaluated again: by the DMN file whose hash its record names, from the inputs that the record
- * tells or commits to, and by another evaluator than the one that decided. No input is personal data (ADR 0007), so an
- * erasure takes none away.
+ * The result of re-evaluating a case's decision with an independent evaluator. It uses the DMN file whose hash is in
+ * the record, and the inputs that the record contains or commits to. Inputs are never personal data (ADR 0007), so
+ * erasure does not affect them.
  *
- * @param element id of the step that asked
- * @param decision its id in the file
- * @param model SHA-256 of that file, base64url, as the record names it
- * @param inputs in the order of the table's columns
- * @param rules ids of the rows that were hit then; empty if this person may not know, like {@code rulesNow}
+ * @param element id of the calling step
+ * @param decision the decision id in the file
+ * @param model SHA-256 of that file in base64url, as in the record
+ * @param inputs in column order
+ * @param rules ids of the originally matched rules; like {@code rulesNow}, empty if the user may not see them
  */
 public record Rerun(
         String element,
@@ -27,30 +27,30 @@ public record Rerun(
 
     public enum Finding {
         SAME,
-        /** Table and inputs are those of the record, and give another result than it tells. */
+        /** The table and inputs match the record but produce a different result. */
         DIFFERENT,
-        /** What this node keeps as that version of the table has not the hash that the record names, or is gone. */
+        /** This node's copy of that table version is missing or does not match the record's hash. */
         TABLE_CHANGED,
-        /** A value in the record's sealed part is not the one that its public part commits to, or cannot be read. */
+        /** A value in the record's private part is unreadable or does not match its public commitment. */
         VALUE_CHANGED,
-        /** The table uses FEEL beyond what the second evaluator computes. */
+        /** The table uses FEEL features that the independent evaluator does not support. */
         NOT_COMPUTED
     }
 
     public enum State {
-        /** It stands in the public record. */
+        /** The value is in the public record. */
         PUBLIC,
-        /** It stands in the sealed part, and fits its commitment. */
+        /** The value is in the private part and matches its commitment. */
         PROVEN,
-        /** The same, but this person may not see it. */
+        /** The value matches its commitment, but the user may not see it. */
         WITHHELD,
-        /** It does not fit its commitment, or cannot be read. */
+        /** The value is unreadable or does not match its commitment. */
         CHANGED
     }
 
     /** @param value empty unless it is public or proven */
     public record Input(String name, State state, String value) {}
 
-    /** @param value empty unless it is public or proven, like what it is {@code now} */
+    /** @param value empty unless it is public or proven; the same applies to {@code now} */
     public record Output(String name, State state, String value, String now) {}
 }

@@ -3,12 +3,12 @@ package org.chancery.engine;
 import java.util.List;
 
 /**
- * Rows of one node's database that somebody makes what the ledger says, as it is recorded.
+ * The recorded description of restoring rows in one node's database from the ledger.
  *
- * @param id names it: it is told once, however often it is handed in
- * @param node whose database it is, as records name the node
- * @param ground in clear, for ever
- * @param rows which rows
+ * @param id the idempotency key
+ * @param node the id of the node that owns the database, as in records
+ * @param ground the reason, stored permanently as plaintext
+ * @param rows the restored rows
  */
 public record Restoration(String id, String node, String ground, List<Row> rows) {
 
@@ -17,10 +17,10 @@ public record Restoration(String id, String node, String ground, List<Row> rows)
     }
 
     /**
-     * One row.
+     * A restored row.
      *
-     * @param key primary key; of a row that the ledger never had its SHA-256, since somebody made it up
-     * @param columns that differed; {@code *} if the row was missing, or one too many
+     * @param key the primary key, or its SHA-256 if the ledger never had the row, because the key is then untrusted
+     * @param columns the columns that differed; {@code *} for a missing or extra row
      */
     public record Row(String table, String key, List<String> columns) {
 

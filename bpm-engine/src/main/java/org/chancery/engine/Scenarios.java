@@ -9,62 +9,65 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Plays scenarios in an engine that is thrown away; the office's ledger, cases and clock know nothing of it. That engine
- * has the node's works, checks and calendars, the files that are asked about, and the other services in force. Each
- * scenario finds it without a case.
+ * Runs scenarios in a sandbox engine, isolated from the office's ledger, cases and clock. The sandbox has the node's
+ * handlers, validators and calendars, the files under test and the other active services. Each scenario starts with no
+ * cases.
  *
- * <p>For those who may read {@link Drafts}, and for any thread. A node plays two scenarios at a time; whoever has waited
- * a minute for a turn gets {@link EngineException.NotPermitted}.
+ * <p>Requires read access to {@link Drafts}. Thread-safe. A node runs two scenarios at a time; a caller that waits a
+ * minute for a slot gets {@link EngineException.NotPermitted}.
  */
 public interface Scenarios {
 
-    /** Makes an engine ready for these files, which takes seconds at first; does nothing while a scenario is played. */
+    /**
+     * Warms up a sandbox for these files, which takes seconds the first time. Does nothing while a scenario is running.
+     */
     void prepare(Actor actor, ModelFiles files);
 
-    /** Plays each {@code .scenario} among the files against the others. */
+    /** Runs every {@code .scenario} file against the other files. */
     default Report run(Actor actor, ModelFiles files) {
         return run(actor, files, files.ending(ModelFiles.SCENARIO).keySet(), (result, left) -> true);
     }
 
     /**
-     * Plays some of them. A {@linkplain #shared shared} file has no result.
+     * Runs the selected scenarios. A {@linkplain #shared shared} file produces no result.
      *
-     * @param goOn is told each result and how many are still to come, on the calling thread; false ends the run
+     * @param goOn called on the caller's thread with each result and the number remaining; returning false stops the
+     *     run
      */
     Report run(Actor actor, ModelFiles files, Set<String> chosen, BiPredicate<Result, Integer> goOn);
 
-    /** Names of the {@code .scenario} files that only give the usual application to the others. */
+    /** Returns the names of the {@code .scenario} files that only define the default application for others. */
     Set<String> shared(ModelFiles files);
 
-    /** Plays a text, which may be empty, and tells what can be done next. */
+    /** Runs a scenario text, which may be empty, and returns the resulting state and available actions. */
     Scene play(Actor actor, ModelFiles files, String text);
 
     /**
-     * Plays a text and one move more. The scene's text has that move, and as expectations what came of it.
+     * Runs a scenario text plus one more move. The returned text includes the move, with its results as expectations.
      *
-     * @param languageTag of the sentences that are added: {@code en}, or else Chinese
-     * @throws EngineException.InvalidInput if the move's values do not fit its form
+     * @param languageTag language of the added sentences: {@code en}, otherwise Chinese
+     * @throws EngineException.InvalidInput if the move's values are invalid for its form
      */
     Scene record(Actor actor, ModelFiles files, String text, Move move, String languageTag);
 
-    /** The language: each way to say something. */
+    /** Returns all sentence patterns of the scenario language. */
     Phrases phrases(String languageTag);
 
-    /** Sentences with their blanks in angle brackets. */
+    /** Sentence patterns with placeholders in angle brackets. */
     record Phrases(List<String> acts, List<String> expectations) {}
 
     /**
-     * @param results in the order of file names
-     * @param whole all that the files have to be reached
+     * @param results sorted by file name
+     * @param whole all parts of the models that can be covered
      */
     record Report(List<Result> results, Coverage whole) {
 
-        /** Without coverage. */
+        /** Creates a report without coverage. */
         public Report(List<Result> results) {
             this(results, Coverage.NONE);
         }
 
-        /** By all scenarios together, those that failed as far as they came. */
+        /** Returns the combined coverage of all scenarios, counting failed ones up to their failure. */
         public Coverage reached() {
             return new Coverage(results.stream()
                     .flatMap(result -> result.reached().parts().stream())
@@ -72,7 +75,7 @@ public interface Scenarios {
         }
     }
 
-    /** @param millis how long it played, without making the engine ready */
+    /** @param millis the running time, excluding sandbox start-up */
     record Result(String file, Optional<Failure> failure, Coverage reached, long millis) {
 
         public boolean passed() {
@@ -81,17 +84,17 @@ public interface Scenarios {
     }
 
     /**
-     * The first step that did not hold.
+     * The first step that failed.
      *
-     * @param line from 1; 0 if it is no line's fault
-     * @param text of that line
-     * @param reasons the first says what happened; any others, why
+     * @param line starts at 1; 0 if no line caused the failure
+     * @param text the text of that line
+     * @param reasons the first describes the failure; any others explain it
      */
     record Failure(int line, String text, List<Reason> reasons) {}
 
     /**
-     * @param about a field, or a file and its element; may be empty
-     * @param code key of the text in the message bundle
+     * @param about a field, or a file and element; may be empty
+     * @param code the message bundle key
      */
     record Reason(String about, String code, Map<String, Object> details) {}
 
@@ -107,19 +110,19 @@ public interface Scenarios {
             return parts.stream().filter(part -> part.kind() == kind).count();
         }
 
-        /** Those of one file. */
+        /** Returns the coverage of one file. */
         public Coverage in(String file) {
             return new Coverage(
                     parts.stream().filter(part -> part.file().equals(file)).collect(Collectors.toSet()));
         }
 
-        /** Sorted. */
+        /** Returns the ids of the parts, sorted. */
         public List<String> ids() {
             return parts.stream().map(Part::id).sorted().toList();
         }
     }
 
-    /** Something in a model that a case can reach. */
+    /** A part of a model that a case can reach. */
     record Part(String file, Kind kind, String id) {
         public enum Kind {
             ELEMENT,
@@ -129,11 +132,11 @@ public interface Scenarios {
     }
 
     /**
-     * Where a scenario has come to.
+     * The state that a scenario has reached.
      *
-     * @param now by its clock
-     * @param position of the case that it is about; empty before one is filed, and if it failed
-     * @param nextTimer the first minute at which a timer will have gone off
+     * @param now the scenario's simulated time
+     * @param position the position of its case; empty before a case is submitted or after a failure
+     * @param nextTimer the first minute by which a timer will have fired
      */
     record Scene(
             String text,
@@ -145,19 +148,19 @@ public interface Scenarios {
 
     /**
      * @param diagram BPMN 2.0 XML
-     * @param tokens ids of the elements where it stands
-     * @param passed ids of the elements and flows that it has reached
+     * @param tokens ids of the active elements
+     * @param passed ids of the elements and flows reached
      */
     record Position(Cases.Summary summary, String diagram, List<String> tokens, List<String> passed) {}
 
     /**
-     * Something that can be done next.
+     * An action that can be performed next.
      *
-     * @param who of a task its group, as scenarios name it, or empty for the applicant; else empty
-     * @param what key of the service, id of the step, or name of the message
-     * @param name as the diagram has it
+     * @param who a task's group as named in scenarios; empty for the applicant and for other kinds
+     * @param what the service key, step id or message name
+     * @param name the name in the diagram
      * @param form form-js schema
-     * @param values with which the form begins
+     * @param values the form's initial values
      */
     record Offer(Kind kind, String who, String what, String name, String form, Map<String, Object> values) {
         public enum Kind {
@@ -170,7 +173,7 @@ public interface Scenarios {
 
     sealed interface Move {
 
-        /** @param values as the offer's form sends them */
+        /** @param values as submitted by the action's form */
         record Take(Offer offer, Map<String, Object> values) implements Move {}
 
         record Wait(Instant until) implements Move {}

@@ -9,56 +9,58 @@ import org.chancery.ledger.Sealing;
 import org.chancery.ledger.Wording;
 
 /**
- * What the second opinion found in cases, who has recorded it, and who has signed that a case is in order (I5). Two
- * persons record a deviation: an auditor or administrator gives its ground, another one confirms it; one of the two is
- * an auditor. Neither is the applicant of the case, and whoever acted in the entry that deviates cannot confirm. Each
- * step is a record of its own, public for ever.
+ * Provides the conformance findings, recorded deviations and certificates of cases (I5).
+ *
+ * <p>Recording a deviation needs two people: an auditor or administrator proposes a reason and another confirms it. At
+ * least one must be an auditor, neither may be the applicant, and the actor of the deviating entry cannot confirm. Each
+ * step is a separate, permanently public record.
  */
 public interface Seals {
 
-    /** Fewest and most characters of a ground. */
+    /** Minimum and maximum length of a reason, in characters. */
     int SHORTEST_GROUND = 10;
 
     int LONGEST_GROUND = 300;
 
-    /** How a case stands, for whoever may see the case. */
+    /** Returns a case's certification status. Available to any user who may see the case. */
     Seal of(Actor actor, String caseNumber);
 
     /**
-     * Gives the ground of a deviation.
+     * Proposes the reason for a deviation.
      *
      * @param ground public text of {@link #SHORTEST_GROUND} to {@link #LONGEST_GROUND} characters without personal data
-     * @throws EngineException.NotPermitted if this person may not; the code says why
-     * @throws EngineException.NotFound if no such deviation was found in the case
-     * @throws EngineException.AlreadyDone if it is recorded already
-     * @throws EngineException.InvalidInput if the ground is not acceptable: the problem's field is {@code ground}
+     * @throws EngineException.NotPermitted if the user is not authorised; the code gives the rule
+     * @throws EngineException.NotFound if the case has no such deviation
+     * @throws EngineException.AlreadyDone if the deviation is already recorded
+     * @throws EngineException.InvalidInput if the reason is invalid; the problem's field is {@code ground}
      */
     void propose(Actor actor, String caseNumber, Place deviation, String ground);
 
     /**
-     * Confirms a ground that somebody else gave: from then on the deviation is recorded.
+     * Confirms another user's proposed reason, which records the deviation.
      *
-     * @param proposal entry that gave it
-     * @throws EngineException.NotPermitted if this person may not; the code says why
-     * @throws EngineException.NotFound if the deviation was not found, or nobody gave that ground
-     * @throws EngineException.AlreadyDone if it is recorded already
+     * @param proposal ledger index of the proposal
+     * @throws EngineException.NotPermitted if the user is not authorised; the code gives the rule
+     * @throws EngineException.NotFound if the deviation or proposal does not exist
+     * @throws EngineException.AlreadyDone if the deviation is already recorded
      */
     void confirm(Actor actor, String caseNumber, Place deviation, long proposal);
 
-    /** The certificates that witnesses signed at the case's end, as a file; empty if there is none yet. */
+    /** Returns the file of certificates that witnesses signed when the case ended; empty if there is none yet. */
     Optional<String> certificates(Actor actor, String caseNumber);
 
     /**
-     * What a witness's statement lists, in words: as far as a judge on this node found the very same, so that nothing
-     * rests on the statement's own text. Public, as the statement is; it names no case but by its pseudonym.
+     * Describes a finding from a witness's statement. The description comes from an identical finding by a checker on
+     * this node, so the statement's own text is not trusted. It is public, like the statement, and identifies cases
+     * only by pseudonym.
      *
-     * @return empty if no judge here has found that, or not yet
+     * @return empty if no local checker has made that finding yet
      */
     Optional<Told> told(Judgement listed);
 
     /**
-     * @param process key of the process under which the case runs, and its version; empty and 0 if no record says
-     * @param words one sentence by language tag: {@code zh}, {@code en}
+     * @param process the case's process key; it is empty and the version is 0 if no record contains them
+     * @param words one sentence per language tag: {@code zh}, {@code en}
      */
     record Told(String process, long version, Map<String, Wording> words) {
         public Told {
@@ -66,28 +68,28 @@ public interface Seals {
         }
     }
 
-    /** How a case stands. */
+    /** The certification state of a case. */
     enum State {
-        /** No judge on this node has read its newest entry yet: nobody can say that it is in order. */
+        /** No checker on this node has read the case's latest entry yet, so its conformance is unknown. */
         UNREAD,
-        /** It goes on, and nothing was found against it so far. */
+        /** The case is running and has no findings so far. */
         OPEN,
-        /** It has ended; witnesses have yet to sign. */
+        /** The case has ended and awaits witness signatures. */
         AWAITING,
-        /** It has ended, and enough witnesses have signed that it is in order. */
+        /** The case has ended and enough witnesses have certified it. */
         SEALED,
-        /** It deviated, and not every deviation is recorded: it cannot be sealed. */
+        /** The case has unrecorded deviations, so it cannot be certified. */
         DEVIATED,
-        /** Public records do not suffice to judge it: it cannot be sealed. */
+        /** The public records are not sufficient to check the case, so it cannot be certified. */
         NOT_JUDGED,
-        /** It has ended, and no policy says whose signatures would seal it. */
+        /** The case has ended, but no policy defines whose signatures certify it. */
         NO_POLICY
     }
 
     /**
-     * @param sealing who has certified it at its end; of a case that goes on, nobody
-     * @param witnesses how far each has come with it, also while it goes on
-     * @param remarks what was found, in the order of the log
+     * @param sealing the witnesses that certified the ended case; none while it is running
+     * @param witnesses each witness's progress, also for a running case
+     * @param remarks the findings in ledger order
      */
     record Seal(State state, Sealing sealing, List<Witnessed> witnesses, List<Remark> remarks) {
         public Seal {
@@ -95,7 +97,7 @@ public interface Seals {
             remarks = List.copyOf(remarks);
         }
 
-        /** What to go on showing of it: as {@link Witnessed#after} for each witness. */
+        /** Returns the value to display, applying {@link Witnessed#after} to each witness. */
         public Seal after(Seal earlier) {
             List<Witnessed> shown = witnesses.stream()
                     .map(now -> earlier.witnesses.stream()
@@ -109,22 +111,22 @@ public interface Seals {
     }
 
     /**
-     * Where something was found.
+     * Identifies a finding.
      *
      * @param leaf index of the entry
-     * @param element of the model; may be empty
-     * @param code what is wrong, as the judge calls it
-     * @param mark tells it from others of this code at this element in the same entry
+     * @param element the model element; may be empty
+     * @param code the checker's code for the problem
+     * @param mark distinguishes findings with the same entry, element and code
      */
     record Place(long leaf, String element, String code, String mark) {}
 
     /**
-     * One finding.
+     * A conformance finding.
      *
-     * @param deviation whether it is a deviation; otherwise it could not be judged
-     * @param words one sentence by language tag: {@code zh}, {@code en}
-     * @param proposals grounds that were given, oldest first
-     * @param recorded who confirmed which of them; empty while the deviation is open
+     * @param deviation true for a deviation, false if the step could not be checked
+     * @param words one sentence per language tag: {@code zh}, {@code en}
+     * @param proposals the proposed reasons, oldest first
+     * @param recorded the confirmation of one proposal; empty while the deviation is open
      */
     record Remark(
             Place place,
@@ -139,14 +141,14 @@ public interface Seals {
     }
 
     /**
-     * A ground that was given.
+     * A proposed reason for a deviation.
      *
-     * @param leaf entry that gives it
-     * @param by who gave it
+     * @param leaf ledger index of the proposal
+     * @param by the proposer
      */
     record Proposal(long leaf, Person by, String ground) {}
 
-    /** @param proposal entry that gave the ground */
+    /** @param proposal ledger index of the confirmed proposal */
     record Confirmation(long leaf, Person by, long proposal) {}
 
     /**

@@ -21,7 +21,7 @@ public record ServiceBundle(String name, Map<String, byte[]> resources, Map<Stri
         this(name, resources, works, counting, Map.of());
     }
 
-    /** Of a service that starts no clocks. */
+    /** Creates a bundle for a service that starts no clocks. */
     public ServiceBundle(String name, Map<String, byte[]> resources, Map<String, Work> works) {
         this(name, resources, works, Optional.empty());
     }

@@ -31,10 +31,12 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The engines of all {@linkplain Shards shards} on one node, as one. Cases, tasks, seals, erasures and models are those of
- * all; lists leave out a shard that does not run here, which {@link Shards#all} tells. What speaks of one ledger or one
- * database is the main shard's: {@link #ledger}, {@link #integrity}, {@link #audit}, {@link #availability}, {@link
- * #judge} and {@link Cases#latestStatus}. Another one's is asked of {@link Shards#engine}.
+ * Combines the engines of all {@linkplain Shards shards} on a node. Cases, tasks, certifications, erasures and models
+ * span all shards. Lists omit any shard that is not running on this node, as reported by {@link Shards#all}.
+ *
+ * <p>Methods that concern a single ledger or database apply to the main shard: {@link #ledger}, {@link #integrity},
+ * {@link #audit}, {@link #availability}, {@link #judge} and {@link Cases#latestStatus}. Use {@link Shards#engine} for
+ * the others.
  */
 public final class ShardedEngine implements Engine {
 
@@ -55,16 +57,16 @@ public final class ShardedEngine implements Engine {
     }
 
     /**
-     * Starts the main shard as {@link EngineNode#start} does, then the others, whose witnesses get judges; one that fails
-     * is tried again while all go on.
+     * Starts the main shard like {@link EngineNode#start}, then starts the other shards and gives their witnesses
+     * conformance checkers. A shard that fails to start is retried while the others run.
      *
-     * @param ledger the main one
+     * @param ledger the main ledger
      */
     public static ShardedEngine start(EngineConfig config, Ledger ledger, PersonKeys keys) {
         return start(config, ledger, keys, GateSteps.NONE);
     }
 
-    /** As above, telling {@code steps} where each commit of any shard stands; for fault runs. */
+    /** Starts an engine that reports every shard's commit stages to the failpoints. For fault injection tests. */
     public static ShardedEngine start(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps) {
         ShardedEngine engine = new ShardedEngine(config, ledger, keys, steps);
         try {
@@ -76,7 +78,7 @@ public final class ShardedEngine implements Engine {
         }
     }
 
-    /** The keys of persons as one shard knows them, among those of all. */
+    /** Returns one shard's view of the shared subject key store. */
     public static PersonKeys keysOf(String shard, PersonKeys all) {
         return ShardKeys.of(shard, all);
     }
@@ -101,7 +103,7 @@ public final class ShardedEngine implements Engine {
         return shards;
     }
 
-    /** Whether this person was erased wherever a case told of them, so that nothing else should name them any more. */
+    /** Returns whether the person was erased from every case, so they should not be named anywhere else. */
     public boolean isErased(String personId) {
         return applicants.isErased(personId);
     }
@@ -135,7 +137,7 @@ public final class ShardedEngine implements Engine {
                 new RoutedLogins(shards, applicants));
     }
 
-    /** Models are one for all shards, and so is the work on them; only what reads cases asks each. */
+    /** City services belong to the main shard; only the city case service queries every shard. */
     @Override
     public ControlRoom controlRoom() {
         ControlRoom one = main.controlRoom();

@@ -5,29 +5,29 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The shards of a group: each has a ledger, a leader, an engine and a database of its own, and every node keeps all of
- * them. A case is filed in the shard of its jurisdiction and stays there for ever. Places in a ledger, as trails and
- * receipts name them, are those of the case's shard.
+ * The shards of a cluster. Each has its own ledger, leader, engine and database, and every node hosts all of them. A
+ * case is created in its jurisdiction's shard and never moves. Ledger indexes in audit trails and receipts refer to the
+ * case's shard.
  *
- * <p>All methods may be called from any thread.
+ * <p>Thread-safe.
  */
 public interface Shards {
 
-    /** The one that there is from the beginning. It has every jurisdiction that no other one has. */
+    /** The initial shard. It serves every jurisdiction not assigned to another. */
     String MAIN = "main";
 
-    /** How another one may be called, e.g. {@code east}; the numbers of its cases end with it. */
+    /** Valid names for additional shards, e.g. {@code east}. A shard's case numbers end with its name. */
     String NAME = "[a-z][a-z0-9]{0,15}";
 
-    /** How a jurisdiction is written: a code, or its beginning, which stands for all codes that begin so. */
+    /** Valid jurisdictions: a full code, or a prefix that matches all codes starting with it. */
     String JURISDICTION = "[A-Za-z0-9-]{1,32}";
 
     /**
-     * One shard as this node has it.
+     * The state of a shard on this node.
      *
-     * @param jurisdictions in alphabetical order; none for the main one
-     * @param engine over this shard alone, not to be closed; empty while it starts here, or cannot
-     * @param trouble for operators: why it could not start here the last time; that is tried again and again
+     * @param jurisdictions sorted alphabetically; empty for the main shard
+     * @param engine the shard's own engine, which callers must not close; empty until it has started
+     * @param trouble for operators: the reason the last start failed; starts are retried indefinitely
      */
     record Shard(String name, List<String> jurisdictions, Optional<Engine> engine, Optional<String> trouble) {
 
@@ -36,28 +36,31 @@ public interface Shards {
         }
     }
 
-    /** All that this node has read of: the main one, then the others by name. Never waits. */
+    /** Returns the shards known to this node: the main shard, then the others by name. Never blocks. */
     List<Shard> all();
 
     /**
-     * The engine over one shard alone, not to be closed; the same object each time. Waits a few seconds for one that starts.
+     * Returns a shard's own engine, always the same instance; callers must not close it. Waits a few seconds if the
+     * shard is starting.
      *
      * @throws EngineException.NotFound if there is no such shard
-     * @throws EngineException.NotCurrent if it does not run here at present
+     * @throws EngineException.NotCurrent if it is not running on this node
      */
     Engine engine(String name);
 
-    /** Name of the shard that a case's number belongs to, whether there is such a case or not. */
+    /** Returns the name of the shard that a case number belongs to, whether or not the case exists. */
     String of(String caseNumber);
 
     /**
-     * Adds one, for good, while all go on; every node begins it by itself within seconds. What is filed for these
-     * jurisdictions from now on goes there. Repeating it changes nothing.
+     * Adds a shard permanently, without downtime; every node starts it within seconds. New applications for these
+     * jurisdictions are routed to it. Idempotent.
      *
      * @param name see {@link #NAME}
-     * @param jurisdictions at least one, see {@link #JURISDICTION}; none may overlap with one of another shard
-     * @throws EngineException.NotPermitted for others than administrators, or if not every node could begin it now
-     * @throws EngineException.InvalidInput if the {@code name} or the {@code jurisdictions} will not do, as its fields say
+     * @param jurisdictions at least one, see {@link #JURISDICTION}; must not overlap with another shard's
+     * @throws EngineException.NotPermitted if the actor is not an administrator, or some node could not start the shard
+     *     now
+     * @throws EngineException.InvalidInput if {@code name} or {@code jurisdictions} is invalid; the problem identifies
+     *     the field
      */
     void add(Actor administrator, String name, Set<String> jurisdictions);
 }

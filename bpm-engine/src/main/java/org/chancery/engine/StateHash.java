@@ -8,16 +8,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the engine's state is, in few bytes: equal on every node that holds the same leaves, whatever database it has. It
- * covers every row that the ledger determines, the marks of held leaves among them (ADR 0021).
+ * A digest of the engine's state. It is equal on all nodes that have applied the same leaves, regardless of database
+ * type. It covers every row that the ledger determines, including the markers of applied leaves (ADR 0021).
  *
- * @param size leaves of the ledger that the state follows from: the first so many
- * @param tables for each table that has rows the hash of its rows, {@link org.chancery.engine.image.SetHash#digest} in
- *     base64url without padding
+ * @param size the number of leaves that the state is derived from
+ * @param tables the {@link org.chancery.engine.image.SetHash#digest} of each non-empty table's rows, in unpadded
+ *     base64url
  */
 public record StateHash(long size, SortedMap<String, String> tables) {
 
-    /** Type of the transition by which the ledger tells of a state: its {@code size}, and {@link #total} as {@code hash}. */
+    /** Type of the transition that records a state's {@code size}, and its {@link #total} as {@code hash}. */
     public static final String RECORDED = "state-hashed";
 
     public StateHash {
@@ -25,8 +25,8 @@ public record StateHash(long size, SortedMap<String, String> tables) {
     }
 
     /**
-     * One hash of all: SHA-256 over a line for each table, its name, a blank, its hash and a line feed, in alphabetical
-     * order; in base64url without padding.
+     * Returns the combined SHA-256 in unpadded base64url. Its input is one line per table in alphabetical order: the
+     * name, a space, the hash and a line feed.
      */
     public String total() {
         StringBuilder lines = new StringBuilder();
@@ -35,7 +35,7 @@ public record StateHash(long size, SortedMap<String, String> tables) {
         return TextHash.of(lines.toString());
     }
 
-    /** The tables in which another state differs; speaks of tampering or a fault only if both have the same size. */
+    /** Returns the tables that differ from another state. Indicates tampering or a fault only at equal size. */
     public List<String> differing(StateHash other) {
         TreeSet<String> all = new TreeSet<>(tables.keySet());
         all.addAll(other.tables.keySet());

@@ -6,46 +6,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How often and how long steps take, against their targets, and how many cases keep their limits. Analysts, process
- * operators and auditors get the figures of all; a supervisor those of the tasks offered to their departments, and of
- * the cases that have or had such a task, in their jurisdictions. Anybody else gets
- * {@link EngineException.NotPermitted}. No figure is about a person.
+ * Reports step counts and durations against their targets, and how many cases meet their time limits. Analysts, process
+ * operators and auditors see all statistics. A supervisor sees those for their departments' tasks, and for cases in
+ * their jurisdictions that have or had such a task. Others get {@link EngineException.NotPermitted}. No statistic is
+ * about an individual.
  *
- * <p>All of it only reads, on any thread. The database does the counting, in a time that grows with the period.
+ * <p>Read-only and thread-safe. The database does the aggregation, and its cost grows with the period.
  */
 public interface Statistics {
 
     /**
-     * The tasks, subprocesses and events of one version of a process, in the order of its file.
+     * Returns statistics for the tasks, subprocesses and events of a process version, in file order.
      *
-     * @param process the process's key
-     * @param sha256 of its BPMN file, as {@link Models.Version} has it: shards number versions each for itself
-     * @param ended which runs of a step count
+     * @param process the process key
+     * @param sha256 hash of its BPMN file, as in {@link Models.Version}; version numbers differ between shards
+     * @param ended only activity instances that ended in this period count
      * @return empty if there is no such version
      */
     List<Step> steps(Actor actor, String process, String sha256, Period ended);
 
-    /** How the cases that are open now stand to their promised limit, by service; services without any are left out. */
+    /** Counts open cases by service and status against the promised limit. Omits services without any. */
     List<Open> open(Actor actor);
 
-    /** The cases that were closed in a period, by service; services without any are left out. */
+    /** Counts the cases closed in a period, by service. Omits services without any. */
     List<Closed> closed(Actor actor, Period period);
 
-    /** From an instant up to, and without, another. */
+    /** A time interval that includes its start and excludes its end. */
     record Period(Instant from, Instant until) {}
 
-    /** How a step's durations stand to its own target; never to other steps. */
+    /** Rates a step's durations against its own target, never against other steps. */
     enum Standing {
-        /** It has no target, or was not completed in the period. */
+        /** The step has no target or was not completed in the period. */
         UNJUDGED,
-        /** Nine in ten runs kept it, or more. */
+        /** At least 90 per cent of instances met the target. */
         WITHIN,
-        /** The median keeps it, the 90th percentile does not. */
+        /** The median meets the target, but the 90th percentile does not. */
         SOMETIMES_OVER,
-        /** The median is above it. */
+        /** The median exceeds the target. */
         OVER;
 
-        /** Exact, since it is told from counts. */
+        /** Derives the status from counts, so it is exact. */
         static Standing of(Durations completed, long overTarget) {
             if (completed.count() == 0) {
                 return UNJUDGED;
@@ -59,13 +59,13 @@ public interface Statistics {
     }
 
     /**
-     * @param name as the diagram has it; may be empty
-     * @param work whether it is a task or a subprocess, and no event
-     * @param target the model's {@code targetDuration}: elapsed time, nights and holidays included
-     * @param completed the runs that came to their end in the period
-     * @param overTarget how many of those took longer than the target
-     * @param interrupted runs that were cut short in the period; they are in no duration
-     * @param now what stands there at present, whatever the period
+     * @param name the name in the diagram; may be empty
+     * @param work true for a task or subprocess, false for an event
+     * @param target the model's {@code targetDuration}: elapsed time, including nights and holidays
+     * @param completed durations of the instances completed in the period
+     * @param overTarget how many of them exceeded the target
+     * @param interrupted instances interrupted in the period; excluded from the durations
+     * @param now the current load, independent of the period
      */
     record Step(
             String element,
@@ -81,7 +81,7 @@ public interface Statistics {
             return target.isEmpty() ? Standing.UNJUDGED : Standing.of(completed, overTarget);
         }
 
-        /** With other runs of the same step. */
+        /** Returns the sum of these and other statistics for the same step. */
         public Step plus(Step more) {
             return new Step(
                     element,
@@ -95,7 +95,7 @@ public interface Statistics {
         }
     }
 
-    /** @param overTarget runs that are still open and older than the target */
+    /** @param overTarget open instances that are older than the target */
     record Present(long tokens, long overTarget, long incidents) {
 
         public Present plus(Present more) {
@@ -104,9 +104,9 @@ public interface Statistics {
     }
 
     /**
-     * Each case is in one of the counts.
+     * Counts of open cases; each case is in exactly one.
      *
-     * @param withoutLimit those whose clock has not begun
+     * @param withoutLimit cases whose clock has not started
      */
     record Open(String service, long onTime, long atRisk, long late, long paused, long withoutLimit) {
 
@@ -126,9 +126,9 @@ public interface Statistics {
     }
 
     /**
-     * Each case is in one of the counts.
+     * Counts of closed cases; each case is in exactly one.
      *
-     * @param durations from filing to the end, pauses included
+     * @param durations from submission to end, including pauses
      */
     record Closed(String service, long inTime, long late, long withoutLimit, Durations durations) {
 

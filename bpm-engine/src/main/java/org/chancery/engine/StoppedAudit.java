@@ -1,34 +1,34 @@
 package org.chancery.engine;
 
-/** What an audit found of the database of a node that does not run. Nothing was changed by it. */
+/** The result of a read-only audit of a stopped node's database. */
 public sealed interface StoppedAudit {
 
     /**
-     * It was compared with the ledger.
+     * The database was compared with the ledger.
      *
-     * @param closed whether it was closed in peace: the file of a node that was killed may be torn in its last entries,
-     *     so that differences there prove nothing
+     * @param closed whether it was shut down cleanly; after a kill the last writes may be torn, so differences in them
+     *     prove nothing
      */
     record Compared(AuditReport report, boolean closed) implements StoppedAudit {}
 
     /**
-     * There is none: its files, or every table in it, are gone.
+     * The database's files, or all its tables, are missing.
      *
-     * @param where its folder or address
+     * @param where its directory or URL
      */
     record Missing(String where) implements StoppedAudit {}
 
     /**
-     * There is one, but it does not open, or does not say which leaves it holds.
+     * The database cannot be opened or does not record which leaves it has applied.
      *
-     * @param where its folder or address
-     * @param why in the database's words
+     * @param where its directory or URL
+     * @param why the database's error message
      */
     record Unreadable(String where, String why) implements StoppedAudit {}
 
-    /** Another process has it open, so its files may change while they are read. */
+    /** Another process has the database open, so its files could change while being read. */
     record InUse(String where) implements StoppedAudit {}
 
-    /** There is no entry in the ledger yet, and none that the database says it holds. */
+    /** The ledger is empty and the database has applied no entries. */
     record NoEntries() implements StoppedAudit {}
 }

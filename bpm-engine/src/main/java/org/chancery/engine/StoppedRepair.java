@@ -2,15 +2,15 @@ package org.chancery.engine;
 
 import java.util.List;
 
-/** What became of the database of a node that does not run. */
+/** The result of repairing a stopped node's database. */
 public sealed interface StoppedRepair {
 
     /**
-     * It was compared with the ledger, and rows were restored.
+     * The database was compared with the ledger and rows were restored.
      *
-     * @param found every difference that was found, at most those of {@link Integrity#MOST_NAMED} rows
-     * @param rows how many rows differed
-     * @param restored how many of them are right now: none, if there were more than can be named
+     * @param found the differences, for at most {@link Integrity#MOST_NAMED} rows
+     * @param rows the number of rows that differed
+     * @param restored the number of rows restored; 0 if more differed than can be reported
      */
     record Compared(List<AuditReport.Difference> found, long rows, long restored) implements StoppedRepair {
 
@@ -20,9 +20,9 @@ public sealed interface StoppedRepair {
     }
 
     /**
-     * There is nothing to repair: the next start makes the database anew from the ledger.
+     * No repair is needed, because the next start rebuilds the database from the ledger.
      *
-     * @param where its folder or address
+     * @param where its directory or URL
      */
     record Rebuilt(String where) implements StoppedRepair {}
 }

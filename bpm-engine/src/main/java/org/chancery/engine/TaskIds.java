@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The ids of all tasks of a list at one moment. It is made of parts that all who list them share until one of its tasks
- * changes, so a list of 100,000 is neither copied nor compared id by id. Never changes.
+ * An immutable snapshot of the task ids in a list. It consists of parts that are shared between snapshots until one of
+ * their tasks changes, so a list of 100,000 tasks is neither copied nor compared id by id.
  */
 public final class TaskIds extends AbstractSet<String> {
 
@@ -20,18 +20,18 @@ public final class TaskIds extends AbstractSet<String> {
     private final List<Set<String>> parts;
     private final int size;
 
-    /** @param parts which never change, and of which no two have an id in common */
+    /** @param parts immutable, disjoint sets */
     public TaskIds(List<Set<String>> parts) {
         this.parts = List.copyOf(parts);
         this.size = parts.stream().mapToInt(Set::size).sum();
     }
 
-    /** With those of another shard. */
+    /** Returns the union with another shard's ids. */
     public TaskIds and(TaskIds others) {
         return new TaskIds(Stream.concat(parts.stream(), others.parts.stream()).toList());
     }
 
-    /** Those that an earlier list did not have. */
+    /** Returns the ids that are not in an earlier snapshot. */
     public Set<String> since(TaskIds earlier) {
         Set<String> come = new HashSet<>();
         partsBeside(earlier).forEach(come::addAll);

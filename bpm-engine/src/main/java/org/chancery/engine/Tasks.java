@@ -6,26 +6,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Work for people. */
+/** Lists, claims and completes user tasks. */
 public interface Tasks {
 
-    /** As many tasks as one answer holds. */
+    /** Maximum number of tasks in one response. */
     int MOST = 500;
 
-    /** The order of an inbox: by when it is due, then the oldest. */
+    /** The inbox order: by due date, then oldest first. */
     Comparator<Task> MOST_URGENT_FIRST =
             Comparator.comparing((Task task) -> task.due().orElse(Instant.MAX)).thenComparing(Task::created);
 
-    /** Open tasks this person holds or may take, most urgent first; of more than {@link #MOST} the most urgent. */
+    /** Returns up to {@link #MOST} open tasks that the user has claimed or may claim, most urgent first. */
     List<Task> inbox(Actor actor);
 
-    /** Those of one case. */
+    /** Returns the user's inbox tasks for one case. */
     List<Task> inbox(Actor actor, String caseNumber);
 
-    /** One task with its form and the values shown in it. */
+    /** Returns a task with its form and the form's values. */
     Detail open(Actor actor, String taskId);
 
-    /** @throws EngineException.AlreadyDone if somebody else holds it */
+    /** @throws EngineException.AlreadyDone if the task is assigned to another user */
     void claim(Actor actor, String taskId);
 
     void release(Actor actor, String taskId);
@@ -33,22 +33,22 @@ public interface Tasks {
     /**
      * Completes a task with the form's values.
      *
-     * @throws EngineException.AlreadyDone if it was completed already; details say by whom
-     * @throws EngineException.NotPermitted if it belongs to another department or another person holds it
-     * @param values a personal field that is missing here, or empty, stays as it is; an empty list of persons removes
-     *     everybody from it
-     * @throws EngineException.InvalidInput if the values do not fit the form, or are about a person of this case who was
-     *     erased
+     * @param values a missing or empty personal field is left unchanged; an empty list of persons removes all its
+     *     entries
+     * @throws EngineException.AlreadyDone if the task is already completed; the details say by whom
+     * @throws EngineException.NotPermitted if it belongs to another department or is assigned to another user
+     * @throws EngineException.InvalidInput if the values are invalid for the form or concern an erased person in this
+     *     case
      */
     void complete(Actor actor, String taskId, Map<String, Object> values);
 
     /**
-     * @param name name in the diagram; {@link Models#texts} may hold it in the user's language
-     * @param definitionId process definition it belongs to
-     * @param element id of its element in the diagram
-     * @param group candidate group it is offered to, empty if none
-     * @param assignee person id of the holder
-     * @param title what the case is about, e.g. the company's name
+     * @param name the name in the diagram; {@link Models#texts} may have a translation
+     * @param definitionId the process definition id
+     * @param element the diagram element id
+     * @param group the candidate group; empty if none
+     * @param assignee the assignee's person id
+     * @param title the case title, e.g. the company name
      */
     record Task(
             String id,
@@ -65,7 +65,7 @@ public interface Tasks {
 
     /**
      * @param form form-js schema
-     * @param values values by field key, those this person may see
+     * @param values the values that the user may see, by field key
      */
     record Detail(Task task, String form, Map<String, Object> values) {}
 }

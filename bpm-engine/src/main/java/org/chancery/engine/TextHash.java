@@ -5,7 +5,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** SHA-256 of a text in UTF-8, in base64url without padding, for the face, which imports nothing that is behind it. */
+/**
+ * Computes the SHA-256 of UTF-8 text in unpadded base64url. It is in the API package because the API must not depend on
+ * internal packages.
+ */
 public final class TextHash {
 
     private TextHash() {}

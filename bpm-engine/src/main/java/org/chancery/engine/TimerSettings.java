@@ -3,13 +3,13 @@ package org.chancery.engine;
 import java.time.Duration;
 
 /**
- * How often an engine node runs its periodic background tasks. These are intervals in real time, independent of the
- * engine's clock. They are not timeouts: a shorter one makes a task run sooner and never makes a call fail.
+ * The intervals of an engine node's periodic background tasks, in real time and independent of the engine's clock. They
+ * are not timeouts: a shorter interval makes a task run sooner and never makes a call fail.
  *
- * @param rounds pause between two runs of the leader's background tasks (notices, messages, escalations and others)
- * @param jobPolling longest pause of the idle job executor, which backs off from a tenth of it
+ * @param rounds delay between runs of the leader's background tasks (notifications, messages, escalations and others)
+ * @param jobPolling maximum delay of the idle job executor, which backs off from a tenth of it
  * @param selfCheck time between the starts of two comparisons of the database with the ledger
- * @param stateAgreement pause between two comparisons of a standby's state hash with the leader's
+ * @param stateAgreement delay between comparisons of a standby's state hash with the leader's
  */
 public record TimerSettings(Duration rounds, Duration jobPolling, Duration selfCheck, Duration stateAgreement) {
 

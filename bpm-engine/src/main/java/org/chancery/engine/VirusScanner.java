@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Looks for malware in a document before it is kept. It is asked at the node that leads, outside any transaction, from
- * several threads at once. It must neither keep nor log what it is shown.
+ * Scans a document for malware before it is stored. Called concurrently on the leader, outside any transaction.
+ * Implementations must not store or log the content.
  */
 @FunctionalInterface
 public interface VirusScanner {
 
     /**
-     * @return the name of what it found; empty only if it has looked at all of it, and found nothing
-     * @throws IOException if it cannot tell, in time or at all; the document is refused then, as on any other exception
+     * @return the name of the malware found; empty only if the whole document was scanned and is clean
+     * @throws IOException if the scan fails or times out; any exception rejects the document
      */
     Optional<String> scan(byte[] content) throws IOException;
 }

@@ -5,15 +5,16 @@ import java.util.Optional;
 import org.chancery.ledger.JudgeSilence;
 
 /**
- * How far one witness has come with a case, whether it goes on or has ended. What a witness signs is about the whole
- * log; here stands what that says of the case.
+ * A witness's progress on one running or ended case. A witness signs the whole log; this is what its signatures imply
+ * for the case.
  *
- * @param witness its name, as in its cosignatures
- * @param newest index of the case's newest entry
- * @param cosigned what it cosigned last; empty if nothing that is known here
- * @param trouble why it has not cosigned the newest entry, with what to do; empty if it has, or is about to
- * @param stated what its judge states of the case; empty if nothing that is known here
- * @param silence why its judge has not come to the newest entry; empty if it has, is about to, or there is none
+ * @param witness the witness name, as in its cosignatures
+ * @param newest index of the case's latest entry
+ * @param cosigned its latest cosignature; empty if none is known on this node
+ * @param trouble the reason it has not cosigned the latest entry, with advice; empty if it has or is about to
+ * @param stated its checker's statement on the case; empty if none is known on this node
+ * @param silence the reason its checker has not reached the latest entry; empty if it has, is about to or does not
+ *     exist
  */
 public record Witnessed(
         String witness,
@@ -23,14 +24,14 @@ public record Witnessed(
         Optional<Stated> stated,
         Optional<JudgeSilence> silence) {
 
-    /** @param upTo index of the log's last entry that it vouches for */
+    /** @param upTo index of the last log entry that the cosignature covers */
     public record Cosigned(long upTo, Instant at) {}
 
     /**
-     * @param upTo index of the case's last entry that was judged
-     * @param deviations how many were named
-     * @param recorded how many of them two persons have recorded since
-     * @param notJudged how much could not be judged, in entries that tell of this case
+     * @param upTo index of the case's last checked entry
+     * @param deviations the number of deviations found
+     * @param recorded how many of them two people have since recorded
+     * @param notJudged the number of items in the case's entries that could not be checked
      */
     public record Stated(long upTo, long deviations, long recorded, long notJudged, Instant at) {
 
@@ -39,19 +40,19 @@ public record Witnessed(
         }
     }
 
-    /** Whether its cosignature covers all of the case. */
+    /** Returns whether the cosignature covers the whole case. */
     public boolean isCosigned() {
         return cosigned.filter(one -> one.upTo() >= newest).isPresent();
     }
 
-    /** Whether its judge has read all of the case. */
+    /** Returns whether the witness's checker has read the whole case. */
     public boolean isJudged() {
         return stated.filter(one -> one.upTo() >= newest).isPresent();
     }
 
     /**
-     * What to go on showing: the earlier one, if the log has gone on since and this case has not. It still holds, and
-     * tells better since when.
+     * Returns the value to display: the earlier one if the log has grown but the case has not. It is still valid, and
+     * its timestamps show better when the case was first covered.
      */
     public Witnessed after(Witnessed earlier) {
         boolean asCosigned = cosigned.equals(earlier.cosigned) || isCosigned() && earlier.isCosigned();

@@ -5,23 +5,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A named piece of work that a model may call. It runs inside the engine's transaction, on the leader only, and its
- * effects reach other nodes as row images: it may use the clock and chance, but must not act on the outside world
- * (that is an external task or an outbox entry). A thrown exception rolls the transaction back and becomes an incident.
+ * A handler that a model calls by name. It runs in the engine's transaction on the leader only, and its effects are
+ * replicated as row images. It may therefore use the clock and randomness, but must have no external side effects; use
+ * an external task or an outbox entry for those. An exception rolls back the transaction and becomes an incident.
  */
 @FunctionalInterface
 public interface Work {
 
     void run(Context context);
 
-    /** What the checks of a service may rely on. Work that does not tell it counts as doing neither. */
+    /** Returns the effects that model validation may rely on. By default, a handler declares none. */
     default Effects effects() {
         return Effects.setting();
     }
 
     /**
-     * @param startsClock whether the case has a promised and a statutory date afterwards
-     * @param statuses of which it sets one; empty if it does not always set one
+     * @param startsClock whether the case has promised and statutory deadlines afterwards
+     * @param statuses the handler always sets one of these; empty if it may set none
      */
     record Effects(boolean startsClock, Set<Cases.Status> statuses) {
 
@@ -35,7 +35,7 @@ public interface Work {
             return new Effects(false, Set.of(oneOf));
         }
 
-        /** This work, telling that it has these effects. */
+        /** Wraps a handler so that it declares these effects. */
         public Work of(Work work) {
             return new Work() {
                 @Override
@@ -51,52 +51,53 @@ public interface Work {
         }
     }
 
-    /** The case as the work sees it. */
+    /** A handler's view of the case. */
     interface Context {
 
         String caseNumber();
 
-        /** A process variable, or empty. */
+        /** Returns a process variable, if set. */
         Optional<Object> variable(String name);
 
         /** Sets a typed, small, non-personal variable: text up to 4,000 characters, number, boolean or date. */
         void set(String name, Object value);
 
         /**
-         * A personal field of the case in clear, if it exists and was not erased; never put it into a variable. A list
-         * is JSON; of a list of persons an entry that was erased has no members.
+         * Returns the plaintext of a personal field, unless it is missing or erased. Never store it in a variable.
+         * Lists are JSON; an erased entry in a list of persons is an empty object.
          */
         Optional<String> personal(String field);
 
         /**
-         * Keeps what the work found out about a person, as a personal field that forms show and do not take in: sealed
-         * under that person's key, and unreadable once they are erased. Of whoever was erased nothing is kept.
+         * Stores a result about a person as a read-only personal field. It is encrypted with that person's key and
+         * becomes unreadable on erasure. Nothing is stored for an erased person.
          *
-         * @param subject whom it is about, as the forms' {@code subject} says it; {@code applicant} for the applicant
-         * @param value in the form's typed text, e.g. {@code true}
+         * @param subject the data subject, as in the form's {@code subject} property; {@code applicant} for the
+         *     applicant
+         * @param value in form input format, e.g. {@code true}
          */
         void found(String field, String subject, String value);
 
-        /** Sets what the public sees of the case. */
+        /** Sets the case's public status. */
         void status(Cases.Status status);
 
         /**
-         * Starts the case's legal clock now; one that it had is closed. From then on the variables {@link
-         * Limits#PROMISED_DUE} and {@link Limits#STATUTORY_DUE} hold its dates, and tasks and timers of the case's own
-         * process whose date is just one of them move with it. The service must bring a {@link Counting}.
-         * An operator can have work run again: if that is to gain no time, look first whether the variables are set.
+         * Starts the case's legal clock now, closing any previous one. The variables {@link Limits#PROMISED_DUE} and
+         * {@link Limits#STATUTORY_DUE} then hold its deadlines, and tasks and timers in the root process that use
+         * exactly one of them as their date move with it. The service must provide a {@link Counting}. An operator can
+         * rerun a handler, so check whether the variables are set if a rerun must not extend the deadline.
          *
-         * @return whether the dates rest on a calendar that is still to be confirmed
+         * @return whether the deadlines depend on an unconfirmed calendar
          */
         boolean startClock(Limits limits);
 
-        /** Holds a case that has no clock to dates alone: nothing pauses or extends them, and none is escalated. */
+        /** Sets fixed deadlines on a case without a clock. They cannot be paused, extended or escalated. */
         void deadlines(Instant promised, Instant statutory);
 
-        /** What works keep across cases. */
+        /** Returns the registers that handlers share across cases. */
         Registers registers();
 
-        /** The engine's time. */
+        /** Returns the engine's current time. */
         Instant now();
     }
 }

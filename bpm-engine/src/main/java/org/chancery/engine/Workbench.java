@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What analysts have to change the law of a service. All of it works on {@link ModelFiles}, whether those are a draft's
- * or a version's in force. Methods that {@linkplain Changes change something} go to the leader, like the {@link
- * Workplace}'s.
+ * The services that analysts use to change a service's rules. All operate on {@link ModelFiles} from a draft or a
+ * deployed version. As in {@link Workplace}, {@linkplain Changes commands} are forwarded to the leader.
  */
 public record Workbench(
         Drafts drafts,
@@ -17,7 +16,7 @@ public record Workbench(
         Enactments enactments,
         Insights insights) {
 
-    /** The same faces, each behind a front. */
+    /** Returns a copy with each service wrapped by the decorator. */
     public Workbench behind(Workplace.Front front) {
         return new Workbench(
                 front.of(Drafts.class, drafts),
@@ -30,8 +29,8 @@ public record Workbench(
     }
 
     /**
-     * Gathers what a {@linkplain Enactments#propose proposal} of this revision is made with: checks it, compares it with
-     * its base, plays its scenarios unless it has errors, and takes the backtest that has run at this node. It takes
+     * Collects the evidence for a {@linkplain Enactments#propose proposal}. Validates the revision, compares it with
+     * its base, runs its scenarios unless it has errors, and includes any backtest finished on this node. Takes
      * seconds.
      */
     public Enactments.Evidence evidence(Actor actor, Edition.Drafted revision) {

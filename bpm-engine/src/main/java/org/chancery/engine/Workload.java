@@ -1,15 +1,15 @@
 package org.chancery.engine;
 
 /**
- * What a node has on its hands, counted in its own database.
+ * A node's pending work, counted in its own database.
  *
  * @param openCases cases that have not ended
- * @param dueJobs timers and steps that run by themselves, whose time has come and which may still be tried
- * @param incidents steps that failed for good and wait for somebody
+ * @param dueJobs timers and asynchronous jobs that are due and have retries left
+ * @param incidents steps that have exhausted their retries and need an operator
  */
 public record Workload(long openCases, long dueJobs, long incidents) {
 
-    /** Both together. */
+    /** Returns the sum of both workloads. */
     public Workload plus(Workload other) {
         return new Workload(openCases + other.openCases, dueJobs + other.dueJobs, incidents + other.incidents);
     }

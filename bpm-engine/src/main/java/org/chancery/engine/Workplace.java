@@ -1,6 +1,6 @@
 package org.chancery.engine;
 
-/** What those who work on cases every day have, besides the cases and their tasks. */
+/** The services for everyday casework, other than the case and task services. */
 public record Workplace(
         Inboxes inboxes,
         Papers papers,
@@ -12,12 +12,12 @@ public record Workplace(
         Ratings ratings,
         Logins logins) {
 
-    /** Puts something in front of a face. */
+    /** Wraps a service, e.g. in a proxy. */
     public interface Front {
         <T> T of(Class<T> face, T behind);
     }
 
-    /** The same faces, each behind a front. */
+    /** Returns a copy with each service wrapped by the decorator. */
     public Workplace behind(Front front) {
         return new Workplace(
                 front.of(Inboxes.class, inboxes),

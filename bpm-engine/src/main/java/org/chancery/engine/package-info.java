@@ -1,8 +1,8 @@
 /**
- * The engine's public face: what the console, the REST address and workers may ask of it.
+ * The engine's public API, used by the console, the REST endpoint and workers.
  *
- * <p>Every write passes the gate: it is committed by a quorum to the ledger before anyone can see it, or it throws and
- * nothing was changed. Every call names its {@link org.chancery.engine.Actor}; rights and duties are checked here, not
- * in the caller.
+ * <p>Every write passes through the commit gate: either a quorum commits it to the ledger before it becomes visible, or
+ * it throws and nothing is changed. Every call takes an {@link org.chancery.engine.Actor}; permissions and separation
+ * of duties are enforced here, not by the caller.
  */
 package org.chancery.engine;

@@ -31,7 +31,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of alerts, on a gated node. In the end its database is what the ledger says, and all of that is lawful. */
+/**
+ * Tests the alert lifecycle on a gated node, then checks that the database matches the ledger and that all records are
+ * conformant.
+ */
 @EachDatabase
 class AlertsTest {
 

@@ -17,7 +17,7 @@ import org.chancery.engine.Enactments.Evidence;
 import org.chancery.engine.Enactments.Way;
 import org.junit.jupiter.api.Test;
 
-/** Whoever tries another way than that of two persons is refused and recorded. */
+/** Tests that attempts to bypass two-person approval are rejected and recorded. */
 abstract class AttemptChecks extends EnactmentChecks {
 
     AttemptChecks(EnactmentOffice office) {

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The next task, and acts on many, on a gated node. Each test has a district of its own. */
+/** Tests claiming the next task, and bulk operations, on a gated node. Each test uses its own district. */
 @EachDatabase
 class BulkTest {
 
@@ -71,7 +71,7 @@ class BulkTest {
         }
     }
 
-    /** @return their ids, most urgent first */
+    /** @return the task ids, most urgent first */
     private static List<String> tasks(String district, int count) {
         return IntStream.range(0, count)
                 .mapToObj(at -> ListedPermits.file(
@@ -145,7 +145,7 @@ class BulkTest {
         assertThat(got).containsExactlyInAnyOrderElementsOf(tasks);
     }
 
-    /** As between two nodes: the other one claims it after the list was read. */
+    /** Simulates a race between two nodes: another user claims the task after the list was read. */
     @Test
     void whoLosesAClaimGetsTheTaskAfterIt() {
         List<String> tasks = tasks("26", 2);
@@ -186,7 +186,7 @@ class BulkTest {
         assertThat(holders("23")).containsExactly("p-wang", "p-li", "p-chief", "", "", "", "");
     }
 
-    /** With {@code -Dchancery.bulk.tasks=1240} it is the acceptance line's own number, and takes a minute or two. */
+    /** {@code -Dchancery.bulk.tasks=1240} gives the acceptance criterion's size and takes a minute or two. */
     @Test
     void allThatMatchAreReassignedAsTheDryRunSaidAndGivenBack() {
         int count = Integer.getInteger("chancery.bulk.tasks", 20);

@@ -14,7 +14,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files written as Camunda Modeler writes them for Camunda 7, with its attributes and defaults, deploy as they are. */
+/** Tests that Camunda 7 files with Camunda Modeler's attributes and defaults deploy unchanged. */
 class CamundaModelerTest {
 
     @Test

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A case of the main shard tells one of another shard, which would take the same message twice if it came twice. */
+/** Tests messages from a case in the main shard to one in another shard, whose model would accept duplicates. */
 @EachDatabase
 class CaseMessagesTest {
 
@@ -150,7 +150,7 @@ class CaseMessagesTest {
         assertThat(node.engine().cases().view(ADMIN, recipient).incidents()).isEmpty();
     }
 
-    /** From the moment of its death the node records nothing, and it comes back without its databases. */
+    /** The node records nothing after the crash, and restarts without its databases. */
     @ParameterizedTest(name = "{1}: {2}")
     @CsvSource({
         "main, message-sent, LOST_ANSWER_AND_ENTRY",

@@ -24,11 +24,14 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A case as it stood: what was seen then is told by the ledger now, to whom it may be told now. */
+/** Tests that past views of a case are rebuilt from the ledger, subject to current permissions. */
 @EachDatabase
 class CasePastTest {
 
-    /** Waits at once in a task of two people, in a subprocess with a clock that can be undone once it has ended, for one of two events, and at a gateway. */
+    /**
+     * Waits in parallel at a task for two users, in a compensable subprocess with a timer, for one of two events, and
+     * at a gateway.
+     */
     private static final String WAITING = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
@@ -145,7 +148,7 @@ class CasePastTest {
                 Clock.systemUTC(),
                 List.of(service),
                 LicenceParts.checks(),
-                false); // so that what is to be done later stays so
+                false); // no job executor, so asynchronous work stays pending
         try (Engine engine = EngineNode.start(config, new InMemoryLedger(), new KeysInMemory())) {
             String number = engine.cases().start(FOUNDER, "waiting", Map.of("company", "天山乳业"), "w");
             List<Moment> moments = new ArrayList<>(List.of(Moment.now(engine, number)));

@@ -39,13 +39,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Variables, tokens, suspension and versions, as an operator changes them. */
+/** Tests an operator's changes to variables, tokens, suspension and process versions. */
 @EachDatabase
 class ChangesByHandTest {
 
     private static final Ground WHY = Ground.DEPARTMENT_ASKED;
 
-    /** Calls two letters at once. */
+    /** Calls the letter process twice in parallel. */
     private static final String POST = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
@@ -239,7 +239,7 @@ class ChangesByHandTest {
         DryRun shown = operations.dryRun(OPERATOR, Request.migration("letter", 1, 2, Map.of("confirm", "approve")));
         assertThat(shown.items()).hasSize(4);
         office.refuses("operation.unmapped", () -> office.order(new DryRun(bare, shown.items(), 0)));
-        // ordered by the applicant of them all, each item is refused
+        // every item is rejected, because the requester is the applicant of these cases
         Actor own = BareEngine.person(FOUNDER.personId(), "it", Actor.Role.PROCESS_OPERATOR);
         String id = "00000000-0000-0000-0000-000000000001";
         operations.order(own, id, shown, Ground.MODEL_CORRECTED);
@@ -311,7 +311,7 @@ class ChangesByHandTest {
         assertThat(office.remarks()).hasSize(5);
     }
 
-    /** Once the judge has read all. */
+    /** Runs the conformance checker to the end of the log, then returns the unrecorded deviation codes. */
     private List<String> unrecorded(String number) {
         office.remarks();
         return office.engine.seals().of(AUDITOR, number).remarks().stream()

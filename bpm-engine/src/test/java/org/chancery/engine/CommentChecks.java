@@ -20,7 +20,7 @@ import org.chancery.engine.Papers.Mention;
 import org.chancery.engine.Papers.State;
 import org.junit.jupiter.api.Test;
 
-/** Comments, mentions and the internal status: whom they reach, and how many there can be. */
+/** Tests the visibility and limits of comments, mentions and the internal status. */
 abstract class CommentChecks extends InOneCase {
 
     CommentChecks(PaperOffice office) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** For nodes on the real clock: a limit of so many days is over after so many seconds, paused or not. */
+/** A calendar for nodes on the system clock: a limit of n days expires after n seconds, ignoring pauses. */
 final class DaysOfASecond implements Counting {
 
     @Override

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The register of devices, on a gated node. */
+/** Tests the device registry on a gated node. */
 @EachDatabase
 class DevicesTest {
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that is nearly full: writes are refused before one could fail, reads go on, and so does everything once there is room. */
+/**
+ * Tests that on a nearly full disk, writes are rejected before they can fail and reads continue. Writes resume once
+ * space is freed.
+ */
 class DiskFloorTest {
 
     private static final long FLOOR = 1_000;

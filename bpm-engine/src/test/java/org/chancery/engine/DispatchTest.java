@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The office opens a case by itself, and the twin works for it. */
+/** Tests cases that the office opens ex officio, and the twin's external tasks for them. */
 @EachDatabase
 @TestInstance(Lifecycle.PER_CLASS)
 class DispatchTest {
@@ -230,7 +230,7 @@ class DispatchTest {
         assertAllIsLawful();
     }
 
-    /** A closed case. */
+    /** Creates a closed case with one comment. */
     private String commented(String key) {
         dispatch.open(OPERATOR, "look", Map.of("subject", "urn:ngsi-ld:Meter:" + key), key);
         String number = dispatch.caseOf(OPERATOR, key).orElseThrow();

@@ -24,7 +24,7 @@ import org.chancery.engine.Papers.Document;
 import org.chancery.engine.Papers.State;
 import org.junit.jupiter.api.Test;
 
-/** Which documents are taken in, how they are kept, and who opens them. */
+/** Tests document validation, storage and access control. */
 abstract class DocumentChecks extends InOneCase {
 
     DocumentChecks(PaperOffice office) {
@@ -173,7 +173,7 @@ abstract class DocumentChecks extends InOneCase {
         engine.models().deploy(ANALYST, service.name(), service.resources());
     }
 
-    /** The documents that the list shows; just these can be fetched. */
+    /** Returns the documents listed as visible, and asserts that only these can be downloaded. */
     private List<String> opens(Actor reader) {
         List<String> shown = new ArrayList<>();
         for (Document document : papers.folder(reader, number).documents()) {

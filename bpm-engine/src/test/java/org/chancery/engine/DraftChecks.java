@@ -16,7 +16,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.casework.LicenceParts;
 import org.junit.jupiter.api.Test;
 
-/** Whose a draft is, how long it lasts, and how often it is saved. */
+/** Tests the ownership, lifetime and save rate limit of task form drafts. */
 abstract class DraftChecks extends InOneCase {
 
     DraftChecks(PaperOffice office) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Working copies of a service, on a gated node. */
+/** Tests drafts of a service's models on a gated node. */
 @EachDatabase
 class DraftsTest {
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
-/** Handing tasks over, the organisation, and deputies. */
+/** Tests task handover, the organisation chart and substitutes. */
 @EachDatabase
 class DutiesTest {
 
@@ -99,7 +99,7 @@ class DutiesTest {
                 .toList();
     }
 
-    /** Who acted, and whom the step names besides. */
+    /** Returns the actor of each matching step, and the other person that the step names. */
     private static List<String> both(String number, String transition) {
         return office.steps(number, transition).stream()
                 .map(step -> step.actor() + " " + step.details().get("personId"))
@@ -208,7 +208,7 @@ class DutiesTest {
 
         duties.place(ADMIN, "p-leaving", "", false);
         office.refused("task.other-position", () -> office.tasks.claim(clerk, task));
-        office.refused("", () -> duties.enrol(List.of(moved, FOUNDER))); // nothing new: no record
+        office.refused("", () -> duties.enrol(List.of(moved, FOUNDER))); // nothing changed, so nothing is recorded
     }
 
     @Test
@@ -311,7 +311,7 @@ class DutiesTest {
 
     @Test
     void theOrganisationHoldsInEveryShard(@TempDir Path folder) {
-        ClockUtil.reset(); // that node keeps the machine's time
+        ClockUtil.reset(); // this node uses the system clock
         try (MovingNode node = new MovingNode(folder)) {
             Engine engine = node.engine();
             Duties all = engine.workplace().duties();

@@ -29,17 +29,18 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
- * A gated node with services for tests of duties. Of a permit, one person checks and another approves, and who approved
- * does not pay out. Of a survey, two visits are made side by side by two persons. A claim may be sent back for defects.
+ * A gated node with services for task assignment tests. A permit is checked and approved by different users, and the
+ * approver may not pay out. A survey has two parallel visits by different users. A claim can be returned for
+ * correction.
  */
 public final class DutyOffice implements AutoCloseable {
 
     public static final Actor CHIEF = staff("p-chief", Set.of(Role.CLERK, Role.SUPERVISOR), "amr");
 
-    /** Of the registrars' organisation, but not of their group. */
+    /** A clerk in the registrars' organisation but not in their group. */
     public static final Actor COUNTER = staff("p-counter", Set.of(Role.CLERK), "amr-counter");
 
-    /** A registrar who holds every other key as well. */
+    /** A registrar who also has every other role. */
     public static final Actor ALMIGHTY = staff("p-almighty", Set.of(Role.values()), "amr", "amr-worker");
 
     public static final Actor CASHIER = staff("p-cashier", Set.of(Role.CLERK), "amr-worker");
@@ -97,7 +98,7 @@ public final class DutyOffice implements AutoCloseable {
               </process>
             </definitions>""";
 
-    /** A grant is proposed, vetted by a process that it calls, and signed; each names a step of the other. */
+    /** A grant is proposed, vetted by a called process, and signed. Each process refers to a step of the other. */
     static final String GRANT = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
@@ -166,7 +167,7 @@ public final class DutyOffice implements AutoCloseable {
         return new Actor(id, "amr", roles, Set.of(groups));
     }
 
-    /** @param sketch {@code [name=value]} stands for an extension property */
+    /** @param sketch BPMN in which {@code [name=value]} is shorthand for an extension property */
     static Map<String, byte[]> files(String sketch) {
         String bpmn = sketch.replace("AMR", "camunda:candidateGroups=\"amr\" DECIDE")
                 .replace("APPLY", "camunda:formRef=\"apply\" camunda:formRefBinding=\"deployment\"")
@@ -187,7 +188,7 @@ public final class DutyOffice implements AutoCloseable {
         return node.cases().start(FOUNDER, service, form, UUID.randomUUID().toString());
     }
 
-    /** Id of the open task at this element. */
+    /** Returns the id of the open task at this element. */
     public String task(String number, String element) {
         return node.processEngine()
                 .getTaskService()
@@ -198,7 +199,7 @@ public final class DutyOffice implements AutoCloseable {
                 .getId();
     }
 
-    /** Id of the open external task of a case. */
+    /** Returns the id of the case's open external task. */
     public String work(String number) {
         return node.processEngine()
                 .getExternalTaskService()
@@ -208,7 +209,7 @@ public final class DutyOffice implements AutoCloseable {
                 .getId();
     }
 
-    /** The case's own process, and those that it calls. */
+    /** Returns the ids of the case's root process instance and the instances that it calls. */
     private String[] instances(String number) {
         String root = instance(number);
         Stream<String> called = node
@@ -246,14 +247,14 @@ public final class DutyOffice implements AutoCloseable {
                 .toList();
     }
 
-    /** It is refused with this code, and nothing is recorded. */
+    /** Asserts that the action is rejected with this code and that nothing is recorded. */
     void refused(String code, ThrowingCallable act) {
         long head = ledger.head().size();
         assertThat(code(catchThrowable(act))).isEqualTo(code);
         assertThat(ledger.head().size()).isEqualTo(head);
     }
 
-    /** Of a refusal, however the engine has wrapped it; of invalid input, its first problem's. */
+    /** Returns the code of a possibly wrapped rejection, or the first problem's code for invalid input. */
     static String code(Throwable thrown) {
         return switch (thrown) {
             case null -> "";
@@ -265,7 +266,7 @@ public final class DutyOffice implements AutoCloseable {
         };
     }
 
-    /** Begins them at one moment; what each was refused with, if anything. */
+    /** Starts the actions simultaneously and returns the exception of each, if any. */
     static List<Optional<Throwable>> race(ThrowingCallable... acts) {
         CyclicBarrier start = new CyclicBarrier(acts.length);
         List<CompletableFuture<Optional<Throwable>>> running = Stream.of(acts)
@@ -279,11 +280,11 @@ public final class DutyOffice implements AutoCloseable {
         return running.stream().map(CompletableFuture::join).toList();
     }
 
-    /** The database is what the ledger says (I3), and the judge has nothing to say against any record (I5). */
+    /** Asserts that the database matches the ledger (I3) and that all records are conformant (I5). */
     public void isInOrder(Clock clock) {
         LicenceNode.agrees(node);
         assertThat(EngineNode.conformance(ledger, Locale.ENGLISH, clock).remarks())
-                .filteredOn(remark -> remark.kind() != ConformanceReport.Kind.OMISSION) // these models have no clock
+                .filteredOn(remark -> remark.kind() != ConformanceReport.Kind.OMISSION) // these models have no legal clock
                 .isEmpty();
     }
 

@@ -29,7 +29,7 @@ import org.chancery.engine.Enactments.Terms;
 import org.chancery.ledger.Receipt;
 import org.junit.jupiter.api.Test;
 
-/** From which moment an enactment holds, and what stops it before. */
+/** Tests when a release takes effect, and what can stop it before then. */
 abstract class EffectiveDayChecks extends EnactmentChecks {
 
     EffectiveDayChecks(EnactmentOffice office) {

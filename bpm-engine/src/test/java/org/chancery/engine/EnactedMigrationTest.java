@@ -13,7 +13,7 @@ import org.chancery.engine.Enactments.Terms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Witnesses name a migration under an enactment too, and it is recorded like any other. */
+/** Tests that witnesses also report a migration caused by a release, and that it is recorded like any other. */
 class EnactedMigrationTest {
 
     @Test

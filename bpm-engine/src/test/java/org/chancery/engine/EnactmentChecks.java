@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.TemporalAdjusters;
 import org.junit.jupiter.api.BeforeEach;
 
-/** What each check of an enactment begins with: a service of its own, and the Monday to come. */
+/** Base class for release tests. Gives each test its own service and the date of next Monday. */
 abstract class EnactmentChecks {
 
     final EnactmentOffice office;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Node;
 
-/** Analysts work at standbys, and the leader that recorded their approval does not live to see its date. */
+/** Tests a release approved through standbys, where the leader crashes before the effective date. */
 @Tag(Suite.CLUSTER)
 class EnactmentClusterIT extends OnThreeNodes {
 

@@ -14,7 +14,7 @@ import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.ledger.Judge;
 import org.chancery.ledger.Judgement;
 
-/** A node with two shards and a clock that stands, on which services are founded as they are needed. */
+/** A node with two shards and a manual clock, on which services are created on demand. */
 final class EnactmentOffice implements AutoCloseable {
 
     static final String WEST = "65";
@@ -38,7 +38,7 @@ final class EnactmentOffice implements AutoCloseable {
         return new Legislature(engine, "permit" + ++services).founded();
     }
 
-    /** A leader that is elected anew goes its round at once. */
+    /** Forces new terms while waiting, because a new leader runs its background tasks immediately. */
     void until(String what, BooleanSupplier condition) throws InterruptedException {
         AtomicInteger looks = new AtomicInteger();
         LicenceNode.until(what, () -> {
@@ -57,7 +57,7 @@ final class EnactmentOffice implements AutoCloseable {
         LicenceNode.await(engine.shards().engine(shard), Availability.OPEN);
     }
 
-    /** Rows are what the ledgers say, and witnesses find nothing but that cases were migrated. */
+    /** Asserts that the rows match the ledgers and that migrations are the only findings, then stops. */
     @Override
     public void close() {
         try (ShardedEngine stopping = engine) {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an office has enacted outlasts restarts, releases, and whoever has the node's disk. */
+/** Tests that an office's releases survive restarts, product upgrades and tampering with the node's disk. */
 @EachDatabase
 class EnactmentRestartTest {
 
@@ -123,7 +123,7 @@ class EnactmentRestartTest {
         String later =
                 law.enact(law.draft(), new Terms(GROUND, Optional.empty(), Rule.MIGRATE, Optional.empty(), Map.of()));
 
-        ledger.nextTerm(); // a new leader goes its round at once
+        ledger.nextTerm(); // a new leader runs its background tasks immediately
         LicenceNode.until(
                 "a round has seen both",
                 () -> !law.told("enactment-rule-applied", later).isEmpty());

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two persons put a draft in force. All four parts share one node. */
+/** Tests the two-person release of a draft. The four nested classes share one node. */
 class EnactmentsTest {
 
     private static EnactmentOffice shared;

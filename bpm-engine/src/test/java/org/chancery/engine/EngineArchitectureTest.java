@@ -18,11 +18,11 @@ import java.time.LocalDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
 
-/** Who may import whom in this module. */
+/** Package dependency rules for the engine module. */
 @AnalyzeClasses(packages = "org.chancery.engine", importOptions = ImportOption.DoNotIncludeTests.class)
 class EngineArchitectureTest {
 
-    /** Assembles the node and its REST address; the only face types that know what is behind the faces. */
+    /** The classes that assemble the node and its REST endpoint: the only API types that may use internals. */
     private static final DescribedPredicate<JavaClass> ASSEMBLY = simpleName("EngineNode")
             .or(simpleName("ShardedEngine"))
             .or(simpleName("LogOnlyNode"))
@@ -95,7 +95,7 @@ class EngineArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.operaton..");
 
-    /** The second opinion: it must not share a mistake with what it judges. */
+    /** The conformance checker must not share bugs with the engine that it checks. */
     @ArchTest
     static final ArchRule conformanceSharesOnlyTheModelApiAndFeel = classes()
             .that()

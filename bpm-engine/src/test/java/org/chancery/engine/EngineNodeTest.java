@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.operaton.bpm.engine.ProcessEngines;
 
-/** The whole node over a ledger in memory: restart, clerks at once, no quorum. */
+/** Tests a complete node on an in-memory ledger: restart, concurrent clerks and loss of quorum. */
 @EachDatabase
 class EngineNodeTest {
 
@@ -93,7 +93,7 @@ class EngineNodeTest {
         }
     }
 
-    /** Nodes that start together are busy, and may hold a second election. */
+    /** Nodes that start together are under load and may hold a second election. */
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     void theFirstRecordIsWrittenOnceWhateverBecomesOfTheFirstAttempt(InMemoryLedger.Fault fault) {
@@ -137,7 +137,7 @@ class EngineNodeTest {
             assertThat(engine.availability()).isEqualTo(Availability.OPEN);
             node.ledger.personKeys(false);
             await(engine, Availability.NO_PERSON_KEYS);
-            apply(engine, "a"); // the gate itself stays open
+            apply(engine, "a"); // the commit gate itself stays open
             node.ledger.quorum(false);
             await(engine, Availability.NO_QUORUM);
             node.ledger.quorum(true);
@@ -185,7 +185,7 @@ class EngineNodeTest {
         }
     }
 
-    /** @return who is said to have done it, or else the task as it is still shown */
+    /** @return the user reported to have completed the task, or the task if it is still open */
     private static Object lookUntil(Future<?> done, Engine engine, String task) {
         try {
             while (!done.isDone()) {
@@ -207,7 +207,7 @@ class EngineNodeTest {
         }
     }
 
-    /** An engine that was built and cannot be used would go on with its threads. */
+    /** An engine that was built but cannot be used would otherwise leak its threads. */
     @Test
     void aStartThatIsRefusedLeavesNoEngineBehind() {
         Set<String> before = Set.copyOf(ProcessEngines.getProcessEngines().keySet());

@@ -13,7 +13,7 @@ import org.chancery.engine.trial.KeysInMemory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that may be behind in one shard cannot know whether the applicant has filed there since the request. */
+/** A node that may lag in one shard cannot know whether the applicant has applied there since the request. */
 class ErasureBehindTest {
 
     private volatile boolean cutOff;

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node that ends at each step of an erasure, its database lost each time: after the restart the person is either not
- * erased and the request still waits, or erased, and exactly one record says so.
+ * Crashes a node and loses its database at each step of an erasure. After the restart, either the request is still
+ * pending and nothing is erased, or the person is erased with exactly one record.
  */
 @EachDatabase
 class ErasureCrashTest {
@@ -38,7 +38,7 @@ class ErasureCrashTest {
     private String person;
     private String id;
 
-    /** The keys, and what happens around their destruction. */
+    /** A key store that runs callbacks before and after erasing keys. */
     private record Around(PersonKeys keys, Runnable before, Runnable after) implements PersonKeys {
 
         @Override

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An applicant who files a case while it is decided to erase them: nothing is kept that no record of an erasure names. */
+/**
+ * Tests an application submitted during the applicant's erasure: nothing may be stored that the erasure record does not
+ * cover.
+ */
 @EachDatabase
 class ErasureFilingTest {
 
@@ -40,7 +43,7 @@ class ErasureFilingTest {
     private Engine engine;
     private String first;
 
-    /** Keys that let something happen between two steps of a filing. */
+    /** A key store that runs callbacks between the steps of a submission. */
     private static final class Meanwhile implements PersonKeys {
 
         private final PersonKeys kept = new KeysInMemory();
@@ -94,7 +97,7 @@ class ErasureFilingTest {
         engine.close();
     }
 
-    /** With a field that the applicant's own key seals. */
+    /** Submits a case with a field encrypted under the applicant's own key. */
     private String file(String key) {
         Map<String, Object> form = new HashMap<>(LicenceParts.application());
         form.put("plans", "奶制品");
@@ -145,12 +148,12 @@ class ErasureFilingTest {
         assertThat(keys.kept.find(FOUNDER.personId())).isPresent();
     }
 
-    /** Long enough for a confirmation that does not wait. */
+    /** Waits long enough for an unblocked confirmation to finish. */
     private static void await(CompletableFuture<State> confirming) {
         try {
             confirming.get(500, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            // it waits, as it should
+            // expected: the confirmation is blocked
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

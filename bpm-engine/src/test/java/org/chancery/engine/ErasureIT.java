@@ -49,7 +49,10 @@ import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** I6 on a real quorum: two persons of a case are erased, the others stay readable, and every proof still verifies. */
+/**
+ * Tests I6 on a real Raft group: two people in a case are erased, the others stay readable, and every proof still
+ * verifies.
+ */
 @KeepInFastTier("I6: erased data is in no file of any voter")
 class ErasureIT {
 
@@ -91,7 +94,7 @@ class ErasureIT {
         return number;
     }
 
-    /** From the node's own database, stopped: whose key seals what. */
+    /** Reads from the stopped node's database which subject's key encrypts each field. */
     private Map<String, String> persons(String number) throws Exception {
         Map<String, String> persons = new HashMap<>();
         try (Connection connection = DriverManager.getConnection(new H2Folder(database()).url(), "sa", "");
@@ -142,7 +145,7 @@ class ErasureIT {
         return leaves;
     }
 
-    /** A leaf gets its receipt as soon as a checkpoint that covers it is signed. */
+    /** Retries, because a receipt is available only once a signed checkpoint covers the leaf. */
     private static String receipt(Engine engine, String number, long leaf) throws InterruptedException {
         return patiently(() -> engine.cases().receipt(FOUNDER, number, leaf).text());
     }
@@ -161,7 +164,7 @@ class ErasureIT {
         }
     }
 
-    /** The ids under which these fields' persons are known, as a data officer is told them. */
+    /** Returns the subject ids for these fields, as a data officer sees them. */
     private static List<String> ids(Engine engine, String number, List<String> fields) {
         return fields.stream()
                 .map(field -> engine.erasures().persons(OFFICER, number).stream()
@@ -173,7 +176,7 @@ class ErasureIT {
                 .toList();
     }
 
-    /** What was done although its answer was lost is not done again. */
+    /** Requests and confirms an erasure. A step whose response was lost is not executed twice. */
     private static String decide(Engine engine, String number, String person) {
         once(() -> engine.erasures().request(OFFICER, number, person, Ground.PERSON_REQUEST, true));
         String id = engine.erasures().list(OFFICER).stream()
@@ -189,11 +192,11 @@ class ErasureIT {
         try {
             PATIENT.act(act);
         } catch (EngineException.AlreadyDone taken) {
-            // by the attempt whose answer was lost
+            // already done by an attempt whose response was lost
         }
     }
 
-    /** Two officers erase each; until no voter is left that has yet to destroy its copy. */
+    /** Has two officers erase each subject, and waits until every voter has purged its copy of the keys. */
     private static void erase(Engine engine, String number, List<String> persons) throws InterruptedException {
         persons.forEach(person -> decide(engine, number, person));
         long end = System.nanoTime() + 2 * PATIENCE.toNanos();
@@ -206,7 +209,7 @@ class ErasureIT {
         }
     }
 
-    /** The node's backup, and H2's own of the running database, unpacked so that they can be searched. */
+    /** Creates a node backup and an online H2 backup, and unpacks them so that they can be searched. */
     private void backUp() throws Exception {
         Backup.make(QuorumConfig.singleMachine(LOG, folder), kept.resolve("node"), Optional.empty(), "");
         Path zip = kept.resolve("before.zip");
@@ -240,7 +243,7 @@ class ErasureIT {
         return found;
     }
 
-    /** Looks again if one was replaced while the folder was read: voters write all the time. */
+    /** Retries if a file is replaced during the scan, since voters write continuously. */
     private static List<Path> filesOf(Path place) throws IOException {
         while (true) {
             try (Stream<Path> files = Files.walk(place)) {
@@ -261,7 +264,7 @@ class ErasureIT {
         }
     }
 
-    /** H2's files hold the three parts of such a character without the marks that UTF-8 puts on two of them. */
+    /** H2 stores a three-byte character without UTF-8's marker bits on the two continuation bytes. */
     private static byte[] asH2Writes(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < bytes.length; i++) {
@@ -318,7 +321,7 @@ class ErasureIT {
             for (byte[] key : keys) {
                 assertThat(filesWith(key)).as("the search finds keys").isGreaterThanOrEqualTo(2);
             }
-            holdsInClear("天山乳业", true); // public, so that the search is seen to find
+            holdsInClear("天山乳业", true); // a public value, to show that the search works
             erase(engine, number, erased);
             nothingIsLeft(keys);
             showsThatTwoWereErased(quorum, engine, number);

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may have a person erased, what speaks against it, whose keys go, and what the records tell. */
+/** Tests erasure permissions, holds, which keys are destroyed, and what is recorded. */
 @EachDatabase
 class ErasuresTest {
 
@@ -54,7 +54,7 @@ class ErasuresTest {
     private static LicenceNode node;
     private static Engine engine;
 
-    /** Of this test alone; their key is theirs in all its cases. */
+    /** A new applicant for each test, because one subject key covers all of an applicant's cases. */
     private final Actor applicant = person("p-" + UUID.randomUUID(), "public", Role.APPLICANT);
 
     @BeforeAll
@@ -63,7 +63,7 @@ class ErasuresTest {
         engine = node.start(node.keys, LicenceParts.withPersons());
     }
 
-    /** Whatever was erased here, the second opinion finds nothing wrong with how. */
+    /** Asserts that the conformance checker has no findings about any erasure in these tests. */
     @AfterAll
     static void end() {
         try {
@@ -124,7 +124,7 @@ class ErasuresTest {
                 .collect(Collectors.toMap(Field::name, Field::state));
     }
 
-    /** Public transitions of these types about this erasure, in their order, each with its record's case. */
+    /** Returns the public transitions for this erasure, in ledger order. */
     private List<JsonNode> told(String erasure) throws IOException {
         List<JsonNode> told = new ArrayList<>();
         for (long leaf = 0; leaf < node.ledger.head().size(); leaf++) {

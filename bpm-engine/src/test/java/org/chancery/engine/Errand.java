@@ -11,8 +11,8 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Ledger;
 
 /**
- * A service for tests: the registrar decides before a deadline of the applicant's choice, or the case is withdrawn; then
- * a worker outside is paid.
+ * A test service. The registrar decides before a deadline that the applicant chooses, or the case is withdrawn. An
+ * external payment task follows.
  */
 public final class Errand {
 
@@ -66,7 +66,7 @@ public final class Errand {
                 Map.of("withdraw", context -> context.status(Status.WITHDRAWN)));
     }
 
-    /** A node without a job executor: what is due runs when a test says so. */
+    /** Starts a node without a job executor, so the test runs due jobs itself. */
     public static EngineNode start(Path folder, Ledger ledger) {
         return (EngineNode) EngineNode.start(
                 new EngineConfig(
@@ -75,7 +75,7 @@ public final class Errand {
                 new KeysInMemory());
     }
 
-    /** @param patience how long the registrar has, as ISO 8601 */
+    /** @param patience the registrar's time limit, as an ISO 8601 duration */
     public static String file(Engine engine, String patience) {
         return engine.cases()
                 .start(
@@ -85,7 +85,7 @@ public final class Errand {
                         "key " + engine.ledger().head().size());
     }
 
-    /** The registrar's task in the case. */
+    /** Returns the id of the registrar's task in the case. */
     public static String task(Engine engine, String number) {
         return engine.tasks().inbox(BareEngine.AMR_LI).stream()
                 .filter(task -> task.caseNumber().equals(number))

@@ -17,7 +17,7 @@ import org.chancery.engine.trial.InMemoryLedger.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node tells whoever measures it. */
+/** Tests the metrics that a node exposes. */
 @EachDatabase
 class FiguresTest {
 

@@ -42,7 +42,10 @@ import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** Duties that a model declares hold by every way in; the REST address and workers are in {@code FourEyesRestTest}. */
+/**
+ * Tests that a model's separation of duties holds at every entry point. {@code FourEyesRestTest} covers the REST API
+ * and workers.
+ */
 @EachDatabase
 class FourEyesTest {
 
@@ -93,7 +96,7 @@ class FourEyesTest {
 
         office.complete(AMR_WANG, number, "approve");
         assertThat(office.tokens(number)).containsExactly("pay");
-        office.complete(AMR_LI, checkedBy(AMR_WANG), "approve"); // it binds within one case
+        office.complete(AMR_LI, checkedBy(AMR_WANG), "approve"); // the rule applies only within one case
     }
 
     @Test
@@ -119,7 +122,7 @@ class FourEyesTest {
         TaskService below = office.node.processEngine().getTaskService();
         office.refused("task.four-eyes", () -> Acting.as(AMR_LI, () -> below.claim(task, "p-li")));
         office.refused("task.colleague-barred", () -> Acting.as(ADMIN, () -> below.setAssignee(task, "p-li")));
-        below.setAssignee(task, "p-li"); // in nobody's name
+        below.setAssignee(task, "p-li"); // without an actor
         office.refused("task.four-eyes", () -> Acting.as(AMR_LI, () -> below.complete(task)));
         office.refused("task.nobody-acts", () -> below.complete(task));
     }
@@ -235,7 +238,7 @@ class FourEyesTest {
 
     @Test
     void norDoesWhoeverLeftTheCheckOutApprove(@TempDir Path folder) {
-        try (DutyOffice own = new DutyOffice(folder, Clock.systemUTC())) { // what is done by hand is a deviation
+        try (DutyOffice own = new DutyOffice(folder, Clock.systemUTC())) { // a separate node, because a manual modification is a deviation
             String number = own.file("permit");
             Acting.as(
                     ALMIGHTY,
@@ -338,7 +341,7 @@ class FourEyesTest {
         office.node.models().deploy(ADMIN, "alone", DutyOffice.files(DutyOffice.VETTING.replace("g1", "g0")));
     }
 
-    /** A grant that is running would call the new vetting, in which its own model knows no step. */
+    /** A running grant would call the new vetting process, which lacks the step that its model refers to. */
     @Test
     void aStepThatAnotherProcessNamesIsNotRenamedInBothAtOnce() {
         Map<String, byte[]> both = new HashMap<>(DutyOffice.files(DutyOffice.GRANT.replace("/trace", "/track")));

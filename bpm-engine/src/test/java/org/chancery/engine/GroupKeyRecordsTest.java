@@ -10,7 +10,7 @@ import org.chancery.ledger.GroupCipher.Renewal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each renewal of the group's key stands in the ledger once, however often the node starts. */
+/** Tests that each group key rotation is recorded exactly once, across restarts. */
 class GroupKeyRecordsTest {
 
     @TempDir
@@ -50,7 +50,7 @@ class GroupKeyRecordsTest {
         assertThat(told(node)).allMatch(record -> record.contains("\"by\":\"operator\""));
     }
 
-    /** Which voter it was about, and why: whoever reads the log later has no other way to know what was in other hands. */
+    /** The voter and the reason are the only way for a later reader to learn what was compromised. */
     @Test
     void aRenewalNamesItsReasonAndTheVoters() {
         LicenceNode node = new LicenceNode(folder);

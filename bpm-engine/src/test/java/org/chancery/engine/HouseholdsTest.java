@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** I6 for what households' devices report: each household has a key of its own, and two data officers can destroy it. */
+/** Tests I6 for household readings: each household has its own key, which two data officers can destroy. */
 @EachDatabase
 class HouseholdsTest {
 
@@ -51,7 +51,7 @@ class HouseholdsTest {
     private static Engine engine;
     private static int meters;
 
-    /** The keys of persons, to which things happen. */
+    /** A subject key store with fault injection. */
     private static final class Store implements PersonKeys {
 
         final AtomicReference<Runnable> beforeNextCreation = new AtomicReference<>(() -> {});
@@ -288,7 +288,7 @@ class HouseholdsTest {
         return households().present(TWIN, Set.of(meter)).get(meter);
     }
 
-    /** Its first household. */
+    /** Erases the meter's first household. */
     private static String erase(String meter) {
         String id = households().request(OFFICER, meter, 1, Ground.COURT_ORDER);
         households().confirm(SECOND_OFFICER, id);

@@ -25,7 +25,9 @@ import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A part of {@link PapersTest}: each of its tests begins with a case of a new applicant, at the registrar's task. */
+/**
+ * Base class for the parts of {@link PapersTest}. Each test starts with a new applicant's case at the registrar's task.
+ */
 abstract class InOneCase {
 
     static final byte[] PDF = pdf("住所证明", 100);

@@ -10,7 +10,7 @@ import org.chancery.engine.casefile.Transactions;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** What the checks of lists have in common. Each has a district of its own. */
+/** Base class for the inbox tests. Each test uses its own district. */
 abstract class InboxChecks {
 
     static final Filter ALL = Filter.of(Whose.GROUPS);

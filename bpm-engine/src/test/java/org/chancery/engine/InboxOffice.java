@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Locale;
 
-/** A gated node with the permits that lists are made of. */
+/** A gated node with the permit service for inbox tests. */
 final class InboxOffice implements AutoCloseable {
 
     final LicenceNode node;

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** How a node comes by the open tasks that it keeps in memory. */
+/** Tests how a node loads the open tasks that it caches in memory. */
 class InboxReadingTest {
 
     private static final Filter ALL = Filter.of(Whose.GROUPS);
@@ -97,7 +97,7 @@ class InboxReadingTest {
                 .containsExactly("early");
     }
 
-    /** As at a node that stops. */
+    /** Cancels prefetching, as a node does when it stops. */
     @Test
     void readingAheadThatIsNoLongerWantedLeavesRecordsToWhoeverAsksNext() {
         AtomicInteger opened = new AtomicInteger();

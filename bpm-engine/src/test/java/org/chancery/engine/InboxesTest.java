@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Lists, search and saved filters on one gated node, which all three parts share. */
+/** Tests task lists, search and saved filters. The three nested classes share one gated node. */
 @EachDatabase
 class InboxesTest {
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ExternalTaskService;
 
-/** Incidents by their cause, and the batches that retry them. */
+/** Tests grouping incidents by cause, and the batches that retry them. */
 class IncidentsTest {
 
     private Mending office;
@@ -190,7 +190,7 @@ class IncidentsTest {
 
         assertThat(office.runJobs()).isEqualTo(12);
         DryRun again = dryRun();
-        // each of its items is slow until it has been told to pause
+        // slows down each item until the batch has been paused
         ledger.afterCommit(leaf -> LockSupport.parkNanos(tells(leaf, "retried") ? 1_000_000_000L : 0));
         String second = office.order(again);
         office.operations().steer(OPERATOR, second, Steering.PAUSE, Ground.MAINTENANCE);
@@ -271,7 +271,7 @@ class IncidentsTest {
         }
     }
 
-    /** All rows of a text and a column of bytes, as one text. */
+    /** Runs a query for a text column and a binary column, and returns all rows as one string. */
     private String kept(String query) {
         return office.sql(connection -> Sql.ask(connection, query, row -> {
                     byte[] bytes = Objects.requireNonNullElse(row.getBytes(2), new byte[0]);

@@ -39,11 +39,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
-/** Cases whose every duration is known, in two shards. Each test has a period of its own. */
+/** Tests process mining on cases with known durations, in two shards. Each test uses its own period. */
 @EachDatabase
 class InsightsTest {
 
-    /** A check, which may be sent round again, beside taxing; and a watch that is called off when both are done. */
+    /** A repeatable check runs in parallel with a tax task. A watch step is cancelled when both are done. */
     private static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Somebody changes the database of a running node behind its back: it says so, and an administrator restores it. */
+/** Tests that a running node detects direct changes to its database, and that an administrator can undo them. */
 @EachDatabase
 class IntegrityTest {
 
@@ -43,7 +43,7 @@ class IntegrityTest {
         node = new LicenceNode(folder);
     }
 
-    /** With a folder beside PostgreSQL too, as in the product: a repair leaves its note there. */
+    /** Uses a data directory even with PostgreSQL, as in production, because a repair leaves a note there. */
     private Engine start() {
         return EngineNode.start(node.config(LicenceParts.bundle()).keepingIn(folder), node.ledger, node.keys);
     }
@@ -135,7 +135,7 @@ class IntegrityTest {
                 .isOne();
     }
 
-    /** What was parsed of the wrong row is not used any more. */
+    /** A restore evicts anything parsed from the tampered row. */
     @Test
     void whatTheEngineRememberedOfAWrongRowIsForgotten() throws Exception {
         String task;
@@ -143,7 +143,7 @@ class IntegrityTest {
             task = task(engine, apply(engine, "a"));
             behindTheEngine("update ACT_GE_BYTEARRAY set BYTES_ = '{}' where NAME_ like '%.form'");
         }
-        try (Engine engine = start()) { // it has parsed none yet
+        try (Engine engine = start()) { // the new engine has not parsed any form yet
             assertThatThrownBy(() -> engine.tasks().open(AMR_LI, task)).isInstanceOf(RuntimeException.class);
             engine.integrity().check(PATIENCE);
             engine.integrity().restore(ADMIN, GROUND);
@@ -171,7 +171,7 @@ class IntegrityTest {
         }
     }
 
-    /** Nobody asks: it is found by itself. */
+    /** The periodic scan detects the change without an explicit check. */
     @Test
     void withinAMinuteItIsFound() throws Exception {
         TimerSettings defaults = TimerSettings.DEFAULT;
@@ -206,7 +206,7 @@ class IntegrityTest {
                 Statement statement = beside.createStatement()) {
             statement.execute("drop table CH_LEAF");
         }
-        if (TrialDatabase.POSTGRES) { // which is not even opened without all its tables
+        if (TrialDatabase.POSTGRES) { // a PostgreSQL database with a missing table is not even opened
             assertThatThrownBy(this::repaired)
                     .isInstanceOf(EngineConfig.Database.Unusable.class)
                     .hasMessageContaining("its table CH_LEAF");
@@ -217,7 +217,7 @@ class IntegrityTest {
                         List.of(new Difference("CH_LEAF", "*", "*", "(table)", "(no table)")), 0, 0));
     }
 
-    /** The next start would replay that leaf into a database that has its rows already. */
+    /** Otherwise the next start would replay that leaf into a database that already has its rows. */
     @Test
     void aRemovedMarkIsRestoredInAStoppedNode() throws Exception {
         try (Engine engine = start()) {

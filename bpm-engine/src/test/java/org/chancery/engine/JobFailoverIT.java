@@ -45,7 +45,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.entity.JobEntity;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** Jobs, timers, escalations, batches and mail run at the leader alone; the next one takes up what a dead one held. */
+/** Tests that jobs, timers, escalations, batches and mail run only on the leader, and resume after failover. */
 @Tag(Suite.CLUSTER)
 class JobFailoverIT extends OnThreeNodes {
 
@@ -79,7 +79,7 @@ class JobFailoverIT extends OnThreeNodes {
     private static final String FORM = """
             {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
-    /** As many as a leader hands over at once. */
+    /** The number of notifications that a leader dispatches at once. */
     private static final int A_TRIP = 16;
 
     private record Blocked(int node, String caseNumber) {}
@@ -117,7 +117,7 @@ class JobFailoverIT extends OnThreeNodes {
         nodes.put(node, new Node(quorum, ShardedEngine.start(config, ledger, quorum.personKeys())));
     }
 
-    /** The quorum has the third suspension, and whoever proposed it does not learn that as long as it leads. */
+    /** Commits the third suspension, but withholds the result from the proposer while it remains leader. */
     private Ledger stalling(int node, Ledger ledger) {
         InvocationHandler handler = (proxy, method, args) -> {
             Object answer;
@@ -140,7 +140,7 @@ class JobFailoverIT extends OnThreeNodes {
         return (Ledger) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Ledger.class}, handler);
     }
 
-    /** Only who survives another node gets through, whoever is elected before and however slow the machine is. */
+    /** Completes only on a node that outlives another, regardless of earlier elections or machine speed. */
     private void work(int node, Ledger ledger, Work.Context context) {
         Optional<Long> term = ledger.writableTerm();
         Blocked here = new Blocked(node, context.caseNumber());
@@ -181,7 +181,7 @@ class JobFailoverIT extends OnThreeNodes {
                         .allMatch(node ->
                                 engine(node).catchUp(PATIENCE) && jobs(node).isEmpty()));
         awaitOneExecutor();
-        awaitEscalated(late("fir")); // the new leader has gone round, and the longest due come first
+        awaitEscalated(late("fir")); // shows that the new leader has scanned; the most overdue cases come first
         whatWaitedLeavesOnceAndWhatMayHaveLeftNeverAgain();
         for (int node : nodes.keySet()) {
             ShardedEngine engine = engine(node);
@@ -234,7 +234,7 @@ class JobFailoverIT extends OnThreeNodes {
         }
     }
 
-    /** Files a case whose limits are over in a second. */
+    /** Submits a case whose time limits expire in one second. */
     private String late(String company) {
         return Moving.file(engine(nodes.keySet().iterator().next()), FOUNDER, "clocked", Map.of("company", company));
     }
@@ -260,7 +260,7 @@ class JobFailoverIT extends OnThreeNodes {
         post.close();
     }
 
-    /** The channel hangs at one notice, and more than a trip waits behind it. */
+    /** Blocks the channel on one notification, and queues more than one batch behind it. */
     private void holdUpTheMail() throws InterruptedException {
         reach(stuck, "stuck");
         reach(waiting, "waiting");
@@ -271,7 +271,7 @@ class JobFailoverIT extends OnThreeNodes {
         }
     }
 
-    /** A further election, as a slow machine may hold, can cost one trip: what it costs is marked unconfirmed. */
+    /** An extra election on a slow machine can lose one batch, whose notifications are marked unconfirmed. */
     private void whatWaitedLeavesOnceAndWhatMayHaveLeftNeverAgain() throws InterruptedException {
         await("all are taken", () -> !mails(waiting).containsValue(Delivery.WAITING));
         await("some have left", () -> mails(waiting).containsValue(Delivery.SENT));
@@ -284,7 +284,7 @@ class JobFailoverIT extends OnThreeNodes {
         }
     }
 
-    /** At a standby. Their first case ends at once, so nothing is sent of it. */
+    /** Registers through a standby. The applicant's first case ends at once, so no mail is sent for it. */
     private void reach(Actor applicant, String name) throws InterruptedException {
         Engine standby = standbys().getFirst();
         Moving.file(standby, applicant, "plain", Map.of("company", name));
@@ -292,7 +292,7 @@ class JobFailoverIT extends OnThreeNodes {
         Moving.PATIENT.act(() -> post.reach(standby.workplace().notices(), applicant, contact));
     }
 
-    /** By case. */
+    /** Returns the mail delivery status by case number. */
     private Map<String, Delivery> mails(Actor applicant) {
         return nodes.values().iterator().next().engine().workplace().notices().list(applicant, Notices.MOST).stream()
                 .filter(notice -> !notice.deliveries().isEmpty())
@@ -301,7 +301,7 @@ class JobFailoverIT extends OnThreeNodes {
                         notice -> notice.deliveries().get("mail")));
     }
 
-    /** The leader, once the job of this case is blocked there. */
+    /** Waits until this case's job is blocked on the leader, and returns that node. */
     private int holderOf(String number) throws InterruptedException {
         List<Integer> found = new ArrayList<>();
         await(

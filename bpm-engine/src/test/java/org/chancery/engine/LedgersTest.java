@@ -23,7 +23,7 @@ import org.chancery.ledger.SideLedgers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the main ledger tells of those beside it. */
+/** Tests the main ledger's records about side ledgers. */
 class LedgersTest {
 
     private static final String LOG = "chancery.test/readings";

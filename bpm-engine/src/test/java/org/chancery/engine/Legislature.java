@@ -20,7 +20,7 @@ import org.chancery.engine.Enactments.Rule;
 import org.chancery.engine.Enactments.Terms;
 import org.chancery.engine.trial.TrialDatabase;
 
-/** What analysts do to a tiny service at one node: two clerks look at an application in turn. */
+/** Drafts and releases a small service on one node. In that service, two clerks review an application in turn. */
 record Legislature(Engine engine, String service) {
 
     static final Actor COLLEAGUE = new Actor("p-colleague", "it", Set.of(Actor.Role.ANALYST), Set.of());
@@ -54,7 +54,7 @@ record Legislature(Engine engine, String service) {
                 Map.of("permit.bpmn", BPMN.replace("KEY", service), "apply.form", APPLY, "decide.form", DECIDE));
     }
 
-    /** A node that ships these files, and on which nobody deploys alone. */
+    /** Configures a node that bundles these files and has direct deployment disabled. */
     static EngineConfig config(String node, Path folder, Clock clock, ModelFiles shipped) {
         List<ServiceBundle> services = List.of(new ServiceBundle("permit", shipped.resources(), Map.of()));
         return new EngineConfig(node, TrialDatabase.in(folder), clock, services, Map.of(), false)
@@ -85,7 +85,7 @@ record Legislature(Engine engine, String service) {
         return engine.workbench().drafts();
     }
 
-    /** Puts its first version in force. */
+    /** Releases the first version of the service. */
     Legislature founded() {
         enact(drafts().create(ANALYST, service, "A new permit", files(service).texts()), AT_ONCE);
         return this;
@@ -95,14 +95,14 @@ record Legislature(Engine engine, String service) {
         return enactments().periods(service).getFirst().version().version();
     }
 
-    /** A draft of the version in force, with one text in the place of another in its diagram. */
+    /** Creates a draft of the active version, with one text replaced in its BPMN. */
     String draft(String old, String replacement) {
         String draft = drafts().begin(ANALYST, new Edition.Deployed(service, version()), "A change");
         edit(ANALYST, draft, old, replacement);
         return draft;
     }
 
-    /** A draft that changes the process's name alone. */
+    /** Creates a draft that changes only the process name. */
     String draft() {
         return draft("name=\"Permit", "name=\"Permit, amended");
     }
@@ -142,7 +142,7 @@ record Legislature(Engine engine, String service) {
         return engine.workplace().operations().course(ADMIN, number);
     }
 
-    /** The public records of the main ledger that tell of this type of transition and have this text. */
+    /** Returns the main ledger's public records that contain this transition type and this text. */
     List<String> told(String type, String text) {
         return engine.ledger().leaves(0, engine.ledger().head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))

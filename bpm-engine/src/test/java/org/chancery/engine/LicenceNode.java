@@ -23,10 +23,10 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.NodeKey;
 import org.chancery.ledger.PersonKeys;
 
-/** The whole node over a ledger and keys in memory, which outlive it: each start is a restart on the same folder. */
+/** A complete node whose in-memory ledger and keys outlive it. Each start is a restart in the same directory. */
 final class LicenceNode {
 
-    /** What is to happen soon happens sooner by far; the machine may be busy with something else. */
+    /** Far longer than normally needed, because the machine may be under load. */
     static final Duration PATIENCE = Duration.ofSeconds(60);
 
     final InMemoryLedger ledger;
@@ -35,7 +35,7 @@ final class LicenceNode {
     private final EngineConfig.Database where;
     private TimerSettings timers = TimerSettings.DEFAULT;
 
-    /** On a database of the product that this run of tests is for. */
+    /** Uses the database product selected for this test run. */
     LicenceNode(Path folder) {
         this(folder, TrialDatabase.in(folder));
     }
@@ -66,12 +66,12 @@ final class LicenceNode {
         return where;
     }
 
-    /** The file that the database is kept in, if it is H2. */
+    /** Returns the H2 database file. */
     Path database() {
         return folder.resolve("engine.mv.db");
     }
 
-    /** All that the database held is gone; the node does not run. */
+    /** Deletes all database content. The node must be stopped. */
     void loseDatabase() throws IOException, SQLException {
         if (where instanceof EngineConfig.Database.H2) {
             Files.delete(database());
@@ -92,7 +92,7 @@ final class LicenceNode {
         return EngineNode.start(config(service), ledger, persons);
     }
 
-    /** Signs its records with this key. */
+    /** Starts a node that signs its records with this key. */
     Engine start(NodeKey key) {
         return EngineNode.start(config(LicenceParts.bundle()).signingRecordsWith(key), ledger, keys);
     }
@@ -114,7 +114,10 @@ final class LicenceNode {
                 .id();
     }
 
-    /** The audit finds nothing at any moment, and soon speaks for the whole ledger: a leaf is in the log first. */
+    /**
+     * Asserts that the audit finds no difference. Repeats until it covers the whole ledger, since a leaf reaches the
+     * log before the database.
+     */
     static void agrees(Engine engine) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         AuditReport report;

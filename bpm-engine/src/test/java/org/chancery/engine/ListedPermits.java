@@ -13,7 +13,7 @@ import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.Inboxes.Sort;
 import org.chancery.engine.casework.BareEngine;
 
-/** A service for the tests of inboxes: one task for the registry, then one for the tax office. */
+/** A service for inbox tests: one task for the registry, then one for the tax office. */
 final class ListedPermits {
 
     static final Actor CHIEF = new Actor("p-chief", "amr", Set.of(Role.CLERK, Role.SUPERVISOR), Set.of("amr"));
@@ -71,7 +71,7 @@ final class ListedPermits {
         return new ServiceBundle("permit", files("capital, licence"), Map.of());
     }
 
-    /** @return the case's number */
+    /** @return the case number */
     static String file(Engine engine, String district, String company, Map<String, Object> more) {
         return file(engine, FOUNDER, district, company, more);
     }
@@ -93,7 +93,7 @@ final class ListedPermits {
                 .rows();
     }
 
-    /** Of all that match, most urgent first. */
+    /** Returns the titles of all matching tasks, most urgent first. */
     static List<String> titles(Engine engine, Actor actor, Filter filter) {
         return rows(engine, actor, filter, Sort.URGENCY).stream()
                 .map(row -> row.task().title())

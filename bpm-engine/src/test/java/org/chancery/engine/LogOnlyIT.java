@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes with engines, and a third one that never had a database. */
+/** Tests two engine nodes with a third node that has never had a database. */
 @Tag(Suite.CLUSTER)
 class LogOnlyIT {
 
@@ -43,7 +43,10 @@ class LogOnlyIT {
     private final Map<Integer, Quorum> voters = new ConcurrentHashMap<>();
     private final Map<Integer, ShardedEngine> engines = new ConcurrentHashMap<>();
 
-    /** The third one comes later: it could not write the first record, and a real one has an engine until the order. */
+    /**
+     * The third node starts later: it cannot write the first record, and in production it would have an engine until
+     * its role changes.
+     */
     @BeforeEach
     void start() {
         Cluster.found(ORIGIN, List.of(seat(1), seat(2), seat(3)), Signing.PLAIN);
@@ -73,7 +76,7 @@ class LogOnlyIT {
                             .isPresent());
 
             int leader = engines.get(1).availability() == Availability.OPEN ? 1 : 2;
-            voters.remove(leader).close(); // first, so that no lead is handed over
+            voters.remove(leader).close(); // closed first, so that leadership is not transferred
             engines.remove(leader).close();
 
             ShardedEngine left = engines.get(3 - leader);
@@ -98,7 +101,7 @@ class LogOnlyIT {
                 == 2;
     }
 
-    /** Nodes that have only just started may count as silent; the same role may be ordered twice. */
+    /** Nodes that just started may count as unreachable. Assigning the same role twice is allowed. */
     private boolean isOrdered() {
         try {
             Moving.PATIENT.act(() -> {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The audit of log-ins and the passkeys, on a gated node. */
+/** Tests the login audit and passkeys on a gated node. */
 @EachDatabase
 class LoginsTest {
 
@@ -157,7 +157,7 @@ class LoginsTest {
         assertThat(logins.passkey("k2")).isEmpty();
     }
 
-    /** All public parts, in none of which the witnesses' judge finds anything. */
+    /** Returns all public parts, and asserts that each is conformant. */
     private List<String> lawfulRecords() {
         Judge judge = engine.judge();
         return LongStream.range(0, node.ledger.head().size())

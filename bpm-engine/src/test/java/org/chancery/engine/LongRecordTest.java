@@ -19,7 +19,7 @@ import org.chancery.ledger.verify.Verdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Of a record whose transitions are too long for its public part the status stays there: it revokes receipts. */
+/** Tests that the status stays public when a record's transitions exceed the size limit, as it revokes receipts. */
 @EachDatabase
 class LongRecordTest {
 

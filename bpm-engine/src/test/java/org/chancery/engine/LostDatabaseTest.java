@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node whose database was lost, damaged or put back from earlier: the ledger has it. */
+/** Tests that a node recovers a lost, corrupt or outdated database from the ledger. */
 class LostDatabaseTest {
 
     @TempDir
@@ -80,7 +80,7 @@ class LostDatabaseTest {
         }
     }
 
-    /** As H2 was found after a kill: a transaction in one table and not in another, and its leaf marked as applied. */
+    /** Reproduces H2 after a kill: a transaction is in only some tables, but its leaf is marked as applied. */
     @Test
     void aDatabaseThatWasNotClosedInPeaceIsRebuilt() throws Exception {
         String number;

@@ -6,15 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures how long something took while the machine ran. A thread that only sleeps notices when it was not woken: the
- * machine stood still or was busy with something else. Such pauses are none of the thing measured, as far as this
- * process had no processor in them; what it worked meanwhile counts.
+ * Measures elapsed time, excluding pauses in which the machine was suspended or overloaded. A sleeping thread detects a
+ * pause by waking late. CPU time that this process used during a pause still counts.
  */
 public final class MachineTime implements AutoCloseable {
 
     private static final long TICK = Duration.ofMillis(10).toNanos();
 
-    /** A tick that is later than this means that nothing ran. */
+    /** A longer gap between ticks counts as a pause. */
     private static final long LATE = Duration.ofMillis(100).toNanos();
 
     private static final OperatingSystemMXBean PROCESS =
@@ -42,11 +41,11 @@ public final class MachineTime implements AutoCloseable {
         }
     }
 
-    /** How long the machine has run since this was made. */
+    /** Returns the time since construction, excluding pauses. */
     public Duration elapsed() throws InterruptedException {
         long seen = ticked;
         while (ticked == seen && ticks.isAlive()) {
-            Thread.sleep(1); // a pause that has just ended is counted first
+            Thread.sleep(1); // wait for a tick, so that a pause that just ended is accounted for
         }
         return Duration.ofNanos(System.nanoTime() - begun - stoodStill);
     }

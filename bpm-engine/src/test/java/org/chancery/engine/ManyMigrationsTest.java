@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ExternalTaskService;
 
-/** A migration from preview to recorded deviations; {@code -Dchancery.migrated=1000} is its size for acceptance. */
+/** Tests a migration from preview to recorded deviations. Use {@code -Dchancery.migrated=1000} for acceptance. */
 class ManyMigrationsTest {
 
     private static final int CASES = Integer.getInteger("chancery.migrated", 100);
     private static final int LEFT_BEHIND = 7;
 
-    /** Without four eyes, and with a last task after the payment. */
+    /** The model without the four-eyes rule, and with a final task after the payment. */
     private static final String OLD = BPMN.replace("separateFrom", "after").replace("<endEvent id=\"done\"/>", """
                     <userTask id="done" camunda:candidateGroups="amr" camunda:formRef="decide"
                       camunda:formRefBinding="deployment"/>
@@ -57,7 +57,7 @@ class ManyMigrationsTest {
                     .isEqualTo(numbers.stream().sorted().toList());
             assertThat(shown.left()).isZero();
 
-            // before their turn comes, some go on to a step of which nothing takes the place
+            // before they are migrated, some cases advance to a step that has no mapping
             String id = office.sql(connection -> {
                 String batch = office.order(shown);
                 operations.steer(OPERATOR, batch, Steering.PAUSE, Ground.MODEL_CORRECTED);

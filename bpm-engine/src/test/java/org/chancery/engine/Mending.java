@@ -30,7 +30,10 @@ import org.chancery.ledger.Judgement;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** A node with a tiny service that can be broken: a letter is sent, two clerks look at it in turn, a worker is paid. */
+/**
+ * A node with a small service that can be made to fail. It sends a letter, has two clerks review it in turn, and ends
+ * with an external payment task.
+ */
 final class Mending implements AutoCloseable {
 
     static final Actor OPERATOR = BareEngine.person("p-operator", "it", Actor.Role.PROCESS_OPERATOR);
@@ -78,13 +81,13 @@ final class Mending implements AutoCloseable {
 
     final AtomicBoolean broken = new AtomicBoolean();
 
-    /** What the broken service throws, of the name of the citizen. */
+    /** Creates the exception that the broken service throws, given the citizen's name. */
     final AtomicReference<Function<String, RuntimeException>> failure = new AtomicReference<>(NO_LETTER);
 
     final LicenceNode node;
     Engine engine;
 
-    /** Held, since the engine asks it for the seal of a case as long as somebody has it. */
+    /** A strong reference: the engine uses the checker for case certification only while it is referenced. */
     private Judge judge;
 
     private long judged;
@@ -112,7 +115,7 @@ final class Mending implements AutoCloseable {
         return BareEngine.files("letter.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
-    /** Without a job executor: jobs run when a test says so. */
+    /** Starts the node without a job executor, so the test runs jobs itself. */
     void start() {
         ServiceBundle bundle = bundle(broken, name -> failure.get().apply(name));
         engine = EngineNode.start(
@@ -128,7 +131,7 @@ final class Mending implements AutoCloseable {
         return engine.workplace().operations();
     }
 
-    /** One transaction through the gate. */
+    /** Runs one transaction through the commit gate. */
     <T> T sql(Function<Connection, T> block) {
         return new Transactions((ProcessEngineConfigurationImpl)
                         ((EngineNode) engine).processEngine().getProcessEngineConfiguration())
@@ -152,14 +155,14 @@ final class Mending implements AutoCloseable {
                         UUID.randomUUID().toString());
     }
 
-    /** A case at its first task. */
+    /** Creates a case that waits at its first user task. */
     String sent() {
         String number = file();
         runJobs();
         return number;
     }
 
-    /** @return how many of them failed */
+    /** @return the number of jobs that failed */
     int runJobs() {
         ManagementService jobs = ((EngineNode) engine).processEngine().getManagementService();
         int failed = 0;
@@ -202,7 +205,7 @@ final class Mending implements AutoCloseable {
         return operations().batch(OPERATOR, id).orElseThrow();
     }
 
-    /** Patient for as long as it gets on. */
+    /** Waits for the batch to finish. Times out only if it stops making progress. */
     Batch finished(String id) throws InterruptedException {
         for (Batch seen = batch(id); seen.state() != State.FINISHED; seen = batch(id)) {
             Batch before = seen;
@@ -211,7 +214,7 @@ final class Mending implements AutoCloseable {
         return batch(id);
     }
 
-    /** An auditor and an administrator record the deviations that it has left, with one order each. */
+    /** Records the migration's deviations with one batch by an auditor and one by an administrator. */
     void record(Batch migration) throws InterruptedException {
         remarks();
         Batch given = finished(
@@ -221,7 +224,7 @@ final class Mending implements AutoCloseable {
         remarks();
     }
 
-    /** All that a witness would hold against the whole ledger. */
+    /** Returns everything that a witness would report against the whole ledger. */
     List<String> remarks() {
         for (; judged < engine.ledger().head().size(); judged++) {
             for (Judgement found :
@@ -236,7 +239,7 @@ final class Mending implements AutoCloseable {
         return List.copyOf(remarks);
     }
 
-    /** Refused with this code, and nothing is recorded. */
+    /** Asserts that the action is rejected with this code and that nothing is recorded. */
     void refuses(String code, ThrowingCallable act) {
         long before = engine.ledger().head().size();
         assertThatThrownBy(act)

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every code that the engine can refuse with has plain words, in both languages. */
+/** Tests that every engine error code has a message in both languages. */
 class MessagesTest {
 
     private static final Pattern CODE = Pattern.compile(
@@ -35,7 +35,7 @@ class MessagesTest {
         }
     }
 
-    /** The later of two lines would count, and nobody would see the earlier one. */
+    /** A duplicate key would silently override the earlier line. */
     @Test
     void noCodeHasTwoTexts() throws IOException {
         for (String language : Set.of("en", "zh_CN")) {

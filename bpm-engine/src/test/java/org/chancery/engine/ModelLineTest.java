@@ -20,7 +20,7 @@ class ModelLineTest {
     private final Map<String, UnaryOperator<byte[]>> answerers = new ConcurrentHashMap<>();
     private final AtomicInteger asked = new AtomicInteger();
 
-    /** The asker's ledger has two leaves; the other one's state gains one with each question. */
+    /** The requester's ledger has two leaves. The peer's state advances by one leaf with each request. */
     private Optional<byte[]> fetch(IntFunction<Optional<byte[]>> byQuestion, BooleanSupplier stopped) {
         TrialRoster other = new TrialRoster("voter-1", answerers);
         TrialRoster self = new TrialRoster("voter-2", answerers);

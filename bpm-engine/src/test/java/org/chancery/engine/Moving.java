@@ -14,8 +14,8 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.operaton.bpm.engine.HistoryService;
 
 /**
- * Two services for tests: a company moves. The district that it leaves decides, takes its name into a register, draws a
- * number and tells the case of its arrival; that one is prepared first, then takes each such message in.
+ * Two test services for a company's relocation. The departure case is decided, registers the name, allocates a number
+ * and sends a message to the arrival case. The arrival case is prepared first, then receives each such message.
  */
 final class Moving {
 
@@ -73,7 +73,7 @@ final class Moving {
         return BareEngine.files("moving.bpmn", bpmn, "apply.form", APPLY, "decide.form", DECIDE);
     }
 
-    /** @param welcome what the case of an arrival does with each message */
+    /** @param welcome the handler that an arrival case runs for each message */
     static EngineConfig config(String node, Path folder, Work welcome) {
         ServiceBundle bundle =
                 new ServiceBundle("moving", files(BPMN), Map.of("register", Moving::register, "welcome", welcome));

@@ -13,7 +13,10 @@ import org.chancery.engine.trial.InMemorySides;
 import org.chancery.engine.trial.KeysInMemory;
 import org.chancery.engine.trial.TestTimers;
 
-/** A node that offers {@link Moving}, over ledgers and keys in memory that outlive it. The shard east has the districts 31…. */
+/**
+ * A node that runs {@link Moving}, with in-memory ledgers and keys that outlive it. The east shard holds the districts
+ * with the prefix 31.
+ */
 final class MovingNode implements AutoCloseable {
 
     static final String EAST = "east";
@@ -34,7 +37,7 @@ final class MovingNode implements AutoCloseable {
         shard(EAST);
     }
 
-    /** On empty databases: what it knows, it has from the ledgers. */
+    /** Starts on empty databases, so all state is rebuilt from the ledgers. */
     void start() {
         Path anew = folder.resolve(UUID.randomUUID().toString());
         engine = ShardedEngine.start(
@@ -57,14 +60,14 @@ final class MovingNode implements AutoCloseable {
                 : (InMemoryLedger) sides.ledger(shard).orElseThrow();
     }
 
-    /** Each database is what its ledger says (I3), and all that a ledger says is lawful (I5). */
+    /** Asserts that each database matches its ledger (I3) and that all records are conformant (I5). */
     void isInOrder() {
         for (Shards.Shard shard : engine.shards().all()) {
             LicenceNode.agrees(shard(shard.name()));
             assertThat(EngineNode.conformance(ledger(shard.name()), Locale.ENGLISH, Clock.systemUTC())
                             .remarks())
                     .filteredOn(
-                            remark -> remark.kind() != ConformanceReport.Kind.OMISSION) // these models have no clock
+                            remark -> remark.kind() != ConformanceReport.Kind.OMISSION) // these models have no legal clock
                     .isEmpty();
         }
     }

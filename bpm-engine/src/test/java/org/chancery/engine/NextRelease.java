@@ -15,12 +15,12 @@ import org.chancery.engine.image.SchemaVersions;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 
-/** The engine's classes a second time, shipped with one more version of the schema and an Operaton that needs it. */
+/** Loads a second copy of the engine, with one more schema version and an Operaton that requires it. */
 final class NextRelease extends URLClassLoader {
 
     static final int VERSION = SchemaVersions.SHIPPED.newest() + 1;
 
-    /** By their names the table and the columns would stand before all others. */
+    /** The new table and columns are named so that they sort before all others. */
     private static final String CHANGES = """
             create table CH_A (ID_ varchar(64) not null, TEXT_ varchar(64), primary key (ID_));
             create unique index CH_A_TEXT on CH_A (TEXT_);
@@ -66,7 +66,7 @@ final class NextRelease extends URLClassLoader {
         return name.endsWith("/mapping/entity/Task.xml") ? stream(taskMapping(name)) : super.getResourceAsStream(name);
     }
 
-    /** Whenever Operaton writes a task, it fills one new column and names the other with null. */
+    /** Makes Operaton set one new column to a value and the other to null whenever it writes a task. */
     private String taskMapping(String name) {
         String mapping = behind("insert into ${prefix}ACT_RU_TASK (", "A_, B_,", text(name));
         mapping = behind(") values (", "'inserted', null,", mapping);
@@ -92,7 +92,7 @@ final class NextRelease extends URLClassLoader {
 
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        // H2 is shared, and has one way to journaled files for the whole JVM: a second one would take its place
+        // H2 is shared and has one journaled file system per JVM; a second copy would replace it
         boolean shared = name.equals(ReleasedNode.class.getName()) || name.startsWith("org.chancery.engine.h2.");
         if (!name.startsWith("org.chancery.engine.") || shared) {
             return super.loadClass(name, resolve);

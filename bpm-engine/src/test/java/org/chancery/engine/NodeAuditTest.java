@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node's database compared with the ledger: edited, left by a killed process, with a person erased. */
+/** Tests auditing a node's database against the ledger after a manual edit, a kill and an erasure. */
 @EachDatabase
 class NodeAuditTest {
 
@@ -68,7 +68,7 @@ class NodeAuditTest {
     }
 
     @Test
-    @Tag(EachDatabase.H2_ONLY) // H2 keeps it in a file
+    @Tag(EachDatabase.H2_ONLY) // needs H2's database file
     void aDatabaseLeftByAKilledProcessIsAuditedAsItIs() throws Exception {
         Path left = Files.createDirectories(folder.resolve("left")).resolve("engine.mv.db");
         try (Engine engine = node.start()) {
@@ -84,7 +84,7 @@ class NodeAuditTest {
         }
     }
 
-    /** Copies the database's file as it lies once everything that is committed was written to it. */
+    /** Flushes all committed data, then copies the database file. */
     private void copyWhileInUse(Path copy) throws Exception {
         try (Connection beside = DriverManager.getConnection(new H2Folder(folder).url(), "sa", "");
                 Statement statement = beside.createStatement()) {
@@ -98,7 +98,7 @@ class NodeAuditTest {
                 .noneMatch(difference -> difference.liveValue().startsWith("(cannot be read"));
     }
 
-    /** Empty if the copy was made while a page was being written: no process leaves such a file when it is killed. */
+    /** Returns empty if the copy caught a page write in progress, a state that a kill never produces. */
     private Optional<AuditReport> audited(Path copy) throws Exception {
         long size = Files.size(copy);
         StoppedAudit audit =

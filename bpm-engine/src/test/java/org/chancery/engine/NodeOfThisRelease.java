@@ -27,7 +27,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** A node of the release that loaded this class. */
+/** A node of the product version whose class loader loaded this class. */
 public final class NodeOfThisRelease implements ReleasedNode {
 
     static final long SNAPSHOT_EACH = 16;
@@ -39,7 +39,7 @@ public final class NodeOfThisRelease implements ReleasedNode {
     private final PersonKeys keys;
     private ShardedEngine engine;
 
-    /** @param url of a PostgreSQL database; empty for H2 */
+    /** @param url the URL of a PostgreSQL database, or empty for H2 */
     public NodeOfThisRelease(Path folder, String url, Ledger ledger, PersonKeys keys) {
         EngineConfig.Database where = url.isEmpty()
                 ? new EngineConfig.Database.H2(folder)
@@ -53,7 +53,7 @@ public final class NodeOfThisRelease implements ReleasedNode {
         this.keys = keys;
     }
 
-    /** Each release has changed its model. */
+    /** Returns the service with a model that differs in each product version. */
     private static ServiceBundle service() {
         ServiceBundle licence = LicenceParts.bundle();
         String remark = "<!-- " + SchemaVersions.SHIPPED.newest() + " -->";
@@ -68,7 +68,7 @@ public final class NodeOfThisRelease implements ReleasedNode {
     public ReleasedNode start() {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
-        thread.setContextClassLoader(getClass().getClassLoader()); // where Operaton looks for its SQL mappings
+        thread.setContextClassLoader(getClass().getClassLoader()); // Operaton loads its SQL mappings through this class loader
         try {
             engine = ShardedEngine.start(config, ledger, keys);
         } finally {

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the records of a whole node tell, and to whom. */
+/** Tests the content of a node's records, and who can read it. */
 @EachDatabase
 class NodeRecordsTest {
 
-    /** Bytes, public and private part together. */
+    /** In bytes, for the public and private parts together. */
     private static final int LONGEST_TYPICAL = 1_024;
 
     @TempDir
@@ -53,7 +53,7 @@ class NodeRecordsTest {
             String number = "";
             int claimed = Integer.MAX_VALUE;
             int completed = Integer.MAX_VALUE;
-            // what takes more than a second writes its times down: a cold or busy machine is not typical
+            // retry: on a cold or busy machine, a command that takes over a second records extra timestamps
             for (int turn = 0; turn < 30 && Math.max(claimed, completed) >= LONGEST_TYPICAL; turn++) {
                 number = apply(engine, "turn " + turn);
                 String task = task(engine, number);
@@ -98,7 +98,7 @@ class NodeRecordsTest {
         }
     }
 
-    /** The files of the licence service under the given process key, which also describes every text area. */
+    /** Returns the licence service's files under this process key, which also becomes each text area's description. */
     private static Map<String, byte[]> withChangedForms(String service) {
         Map<String, byte[]> files = new HashMap<>();
         LicenceParts.bundle().resources().forEach((name, content) -> {
@@ -157,7 +157,7 @@ class NodeRecordsTest {
         try (Engine engine = node.start(node.keys, LicenceParts.withoutPublicFactsOrResults())) {
             String number = apply(engine, "a");
             engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
-            // in this order: what one of them is told is not kept for the next
+            // this order checks that one user's result is not cached for the next
             for (Actor actor : List.of(TAX_ZHAO, FOUNDER, TAX_ZHAO, AMR_LI, TAX_ZHAO, AUDITOR, TAX_ZHAO)) {
                 assertThat(engine.cases().trail(actor, number))
                         .filteredOn(step -> step.element().equals("verdict"))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** It takes two administrators to change the nodes, for every way into the engine. */
+/** Tests that a membership change needs two administrators, at every entry point. */
 class NodesTest {
 
     private static final Actor OTHER = new Actor("p-admin-2", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
@@ -117,7 +117,7 @@ class NodesTest {
                 .containsExactly(State.STALE, State.DECLINED);
     }
 
-    /** Two orders may be on their way for one list; only one of them can be followed. */
+    /** Two changes may be pending for the same node list, but only one can be applied. */
     @Test
     void aListIsChangedOnce() {
         String first = engine.nodes().propose(ADMIN, CHANGES);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What applicants are told, and how it leaves the house. */
+/** Tests which notifications applicants receive and how they are delivered. */
 @EachDatabase
 class NoticesTest {
 
@@ -155,7 +155,7 @@ class NoticesTest {
                 () -> Stream.of(again, never, perhaps)
                         .noneMatch(number -> handed(number).isEmpty()));
         delivered(refused, Delivery.NOT_SENT);
-        // It waits, or was sent again already: on a slow machine its ten seconds may be over.
+        // The retry is pending or already sent: on a slow machine the ten-second delay may have elapsed.
         until("the first outcome", () -> !newest(applicant).deliveries().containsValue(Delivery.UNCONFIRMED));
 
         office.pass(Duration.ofHours(2));
@@ -177,7 +177,7 @@ class NoticesTest {
             office.complete(AMR_LI, number, Map.of("verdict", "grant"));
             Actor later = Permit.newcomer();
             fileAndSendTo(later, "mail", "later");
-            delivered(later, Delivery.SENT); // the oldest go first
+            delivered(later, Delivery.SENT); // the oldest are sent first
         } finally {
             office.keys.outOfReach().clear();
         }
@@ -220,7 +220,7 @@ class NoticesTest {
                 .withTimers(TestTimers.FAST);
         try (ShardedEngine engine = ShardedEngine.start(config, main, new KeysInMemory())) {
             engine.shards().add(ADMIN, "east", Set.of("31"));
-            Moving.PATIENT.on(() -> engine.shards().engine("east")); // it starts by itself
+            Moving.PATIENT.on(() -> engine.shards().engine("east")); // the shard starts automatically
             Notices all = engine.workplace().notices();
             String here = Moving.file(engine, applicant, "leave", Moving.form("pine", "6501", "elsewhere"));
             post.reach(all, applicant, new Contact("mail", "founder@example.org", "en"));
@@ -284,7 +284,7 @@ class NoticesTest {
         assertThatThrownBy(() -> notices.offer(applicant, new Contact("mail", "unknown@example.org", "en")))
                 .hasMessageContaining("notice.code-not-sent");
         for (int codes = 2; codes < Notices.CODES_A_DAY; codes++) {
-            notices.stopSending(applicant, "mail"); // which does not begin the count anew
+            notices.stopSending(applicant, "mail"); // does not reset the count
             notices.offer(applicant, stranger);
             post.code(stranger);
         }

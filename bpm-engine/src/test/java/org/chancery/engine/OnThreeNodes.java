@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each test begins with a new cluster in this process: one node leads, and two stand by with all that it has. */
+/** Starts a new in-process cluster for each test: one leader and two standbys that have caught up. */
 abstract class OnThreeNodes {
 
     static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -38,7 +38,7 @@ abstract class OnThreeNodes {
     @TempDir
     Path temp;
 
-    /** Those that run, by number; who is taken out is not stopped with the others. */
+    /** The running nodes by number. A node removed from this map is not stopped after the test. */
     final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
 
     record Node(Quorum quorum, Engine engine) {
@@ -48,7 +48,7 @@ abstract class OnThreeNodes {
             }
         }
 
-        /** Its voter goes first, so that no lead is handed over. */
+        /** Stops the voter first, so that leadership is not transferred. */
         void die() {
             try (engine) {
                 quorum.close();
@@ -56,7 +56,7 @@ abstract class OnThreeNodes {
         }
     }
 
-    /** Starts a node on its {@link #folder}, and puts it among the {@link #nodes}. */
+    /** Starts a node in its {@link #folder} and adds it to {@link #nodes}. */
     abstract void start(int node);
 
     @BeforeEach
@@ -69,7 +69,7 @@ abstract class OnThreeNodes {
                         .map(node -> CompletableFuture.runAsync(() -> start(node), Thread.ofPlatform()::start))
                         .toArray(CompletableFuture[]::new))
                 .join();
-        await( // a node that came to lead after its start deploys them in the background
+        await( // a node that became leader after startup deploys the services in the background
                 "services at each node",
                 () -> nodes.values().stream()
                         .noneMatch(node -> node.engine().models().services().isEmpty()));
@@ -99,7 +99,7 @@ abstract class OnThreeNodes {
                 .toList();
     }
 
-    /** Once they are just so many: a gate stays open for a moment after its node has lost the lead. */
+    /** Waits for the exact count, because a gate stays open briefly after its node loses leadership. */
     private List<Integer> thoseThatAre(Availability wanted, int count) throws InterruptedException {
         List<Integer> found = new ArrayList<>();
         await(count + " nodes that are " + wanted, () -> {
@@ -114,7 +114,7 @@ abstract class OnThreeNodes {
         return found;
     }
 
-    /** A standby's database follows its log, which follows the leader's. */
+    /** Waits until each standby has replicated the leader's log and applied it to its database. */
     void catchUp() {
         nodes.values()
                 .forEach(node -> assertThat(node.engine().catchUp(PATIENCE)).isTrue());
@@ -137,7 +137,7 @@ abstract class OnThreeNodes {
         }
     }
 
-    /** Changes a node's database on H2 behind its engine's back. */
+    /** Modifies a node's H2 database directly, bypassing the engine. */
     void behind(int node, String change) throws SQLException {
         try (Connection beside =
                         DriverManager.getConnection(new H2Folder(folder(node).resolve("engine/h2")).url(), "sa", "");

@@ -17,7 +17,7 @@ import org.chancery.engine.Enactments.Terms;
 import org.chancery.engine.Operations.Mapping;
 import org.junit.jupiter.api.Test;
 
-/** What an enactment does to the cases that are open. */
+/** Tests the effect of a release on open cases. */
 abstract class OpenCasesChecks extends EnactmentChecks {
 
     private static final Map<String, String> RENAMED = Map.of("review", "examine");

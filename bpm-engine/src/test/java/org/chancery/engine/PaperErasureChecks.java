@@ -26,7 +26,7 @@ import org.chancery.engine.casework.LicenceParts;
 import org.chancery.engine.trial.TrialDatabase;
 import org.junit.jupiter.api.Test;
 
-/** What the erasure of one person takes of the papers of a case, and what it leaves (I6). */
+/** Tests which documents, comments and drafts of a case are lost when one person is erased (I6). */
 abstract class PaperErasureChecks extends InOneCase {
 
     PaperErasureChecks(PaperOffice office) {
@@ -117,7 +117,7 @@ abstract class PaperErasureChecks extends InOneCase {
         papers.attachAbout(applicant, number, "card.pdf", PDF, Set.of(Party.NEWCOMER));
         papers.attach(applicant, number, "unsaid.pdf", PDF);
         papers.attachAbout(applicant, number, "lease.pdf", PDF, Set.of(Party.APPLICANT));
-        // the others stay: an emptied place would be erased too, and take along what is about everybody
+        // keep the others: a removed entry would be erased too, with documents that concern all parties
         var holders = List.of(Map.of("name", "李云杉"), Map.of("name", "王胡杨"), Map.of("name", "新来的股东"));
         engine.tasks().complete(applicant, task(applicant), Map.of("plans", "改做酸奶", "holders", holders));
 
@@ -165,7 +165,7 @@ abstract class PaperErasureChecks extends InOneCase {
         assertThat(draft(applicant)).isEmpty();
     }
 
-    /** The ledger keeps the draft's ciphertext when the task has ended, and they may be erased then. */
+    /** The draft's ciphertext stays in the ledger after the task ends, and its subjects may be erased later. */
     @Test
     void aDraftIsSealedAlsoForWhomItsListBringsIntoTheCase() throws Exception {
         engine.tasks().complete(AMR_LI, task, Map.of("verdict", "supplement"));
@@ -182,7 +182,7 @@ abstract class PaperErasureChecks extends InOneCase {
         engine.tasks().complete(applicant, task, form);
 
         byte[] holders = new ObjectMapper().readTree(row).path("holders").binaryValue();
-        String sealedFor = new String(holders, StandardCharsets.ISO_8859_1); // it begins with their ids
+        String sealedFor = new String(holders, StandardCharsets.ISO_8859_1); // starts with the subject ids
         assertThat(persons())
                 .filteredOn(person -> !before.contains(person))
                 .hasSize(1)

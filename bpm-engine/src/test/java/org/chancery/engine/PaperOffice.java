@@ -23,13 +23,13 @@ import org.chancery.engine.Papers.Type;
 import org.chancery.engine.casework.LicenceParts;
 import org.chancery.ledger.Judge;
 
-/** A gated node with small limits for papers, and a scanner. */
+/** A gated node with low document limits and a virus scanner. */
 final class PaperOffice implements AutoCloseable {
 
     static final int LARGEST = 1_200_000;
     static final Allowance ALLOWANCE = new Allowance(2 * LARGEST + 100, 60, Papers.MOST_COMMENTS + 5);
 
-    /** The model does not say who opens documents, as none of the last release did; the registrar's form shows all. */
+    /** A model that declares no document access, as in the previous release. The registrar's form shows all fields. */
     static final ServiceBundle SERVICE = changed(
             LicenceParts.withPersons(),
             "register.form",
@@ -77,7 +77,7 @@ final class PaperOffice implements AutoCloseable {
         start();
     }
 
-    /** For a question that makes no record: the time is a later one on this thread alone. */
+    /** Runs a read-only query with the clock advanced for the current thread only. */
     void after(Duration time, Runnable question) {
         ahead.set(time);
         try {
@@ -87,7 +87,7 @@ final class PaperOffice implements AutoCloseable {
         }
     }
 
-    /** Whatever was done here, the database is the ledger's, and the witnesses' judge has nothing to say. */
+    /** Asserts that the database matches the ledger and that the conformance checker has no findings. */
     @Override
     public void close() {
         try (Engine closing = engine) {
@@ -100,7 +100,7 @@ final class PaperOffice implements AutoCloseable {
         }
     }
 
-    /** Begins as a PDF does, and cannot be compressed. */
+    /** Returns incompressible content with a PDF header. */
     static byte[] pdf(String text, int size) {
         byte[] content = new byte[size];
         new Random(size).nextBytes(content);

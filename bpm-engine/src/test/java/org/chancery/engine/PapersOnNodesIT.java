@@ -18,7 +18,7 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Papers that were handed in at any node can be read at every other, also when the leader is lost (I2). */
+/** Tests that documents uploaded on one node are readable on all others, even after leader failure (I2). */
 @Tag(Suite.CLUSTER)
 class PapersOnNodesIT extends OnThreeNodes {
 

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Papers on one gated node, which all four parts share: who may, what is told, what erasure leaves. */
+/** Tests document permissions, records and erasure. The four nested suites share one gated node. */
 @EachDatabase
 class PapersTest {
 

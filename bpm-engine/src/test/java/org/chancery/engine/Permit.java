@@ -24,8 +24,8 @@ import org.chancery.engine.trial.TrialDatabase;
 import org.chancery.ledger.Judge;
 
 /**
- * Two services for tests of notices and ratings, on a node whose clock is put forward by hand. A permit is promised within
- * a day and due within three; the registrar grants it or asks for more. A bad rating is looked at by the hotline.
+ * A node with an adjustable clock and two services, for notification and rating tests. A permit is promised within one
+ * day and due within three; the registrar grants it or requests more information. The hotline reviews bad ratings.
  */
 final class Permit implements AutoCloseable {
 
@@ -106,7 +106,7 @@ final class Permit implements AutoCloseable {
         engine = start();
     }
 
-    /** A node on an empty database: what it knows, it has from the ledger. */
+    /** Starts a node with an empty database, so that all its state comes from the ledger. */
     Engine start() {
         Work promise = context -> {
             context.deadlines(context.now().plus(DAY), context.now().plus(DAY.multipliedBy(3)));
@@ -153,14 +153,14 @@ final class Permit implements AutoCloseable {
         return number;
     }
 
-    /** As a stranger reads them. */
+    /** Returns the records as a third party sees them. */
     String publicRecords() {
         return ledger.leaves(0, ledger.head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("\n"));
     }
 
-    /** The database is what the ledger says (I3), and all that the ledger says is lawful and judged (I5). */
+    /** Asserts that the database matches the ledger (I3) and that every record is checked and conformant (I5). */
     void isInOrder() {
         LicenceNode.agrees(engine);
         Judge judge = engine.judge();

@@ -9,8 +9,8 @@ import java.util.Map;
 import org.chancery.engine.casework.BareEngine;
 
 /**
- * Two services for figures. A permit is promised in ten hours, checked within one and taxed within ten; an inspection
- * beside them is cut short by the end. A dispatch waits for a job that nobody runs.
+ * Two services for statistics tests. A permit is promised in ten hours, checked within one and taxed within ten; a
+ * parallel inspection is cancelled when the case ends. A dispatch waits for a job that never runs.
  */
 final class Permits {
 
@@ -66,7 +66,7 @@ final class Permits {
                 {"id":"decide","components":[{"type":"textfield","key":"verdict","properties":{"privacy":"public"}}]}""");
     }
 
-    /** Stands still until it is moved. */
+    /** A clock that only moves when advanced. */
     static final class Time extends Clock {
 
         private volatile Instant now = Instant.parse("2026-09-18T01:00:00Z");

@@ -39,9 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node whose PostgreSQL server dies with commits that it had confirmed and not written. The ledger has them all.
- */
+/** Tests recovery from the ledger after PostgreSQL crashes and loses commits it had acknowledged. */
 @Requires(Tool.POSTGRESQL)
 @Tag(Suite.POSTGRES)
 class PostgresCrashIT {
@@ -78,10 +76,10 @@ class PostgresCrashIT {
         return new EngineConfig.Database.Postgres(server.url(name), PostgresServer.USER, "");
     }
 
-    /** What the keeper says when it has the database again. */
+    /** Captures the messages logged when the database becomes available again. */
     private static ListAppender<ILoggingEvent> listen() {
         ListAppender<ILoggingEvent> said = new ListAppender<>();
-        said.list = new CopyOnWriteArrayList<>(); // read while the keeper adds to it
+        said.list = new CopyOnWriteArrayList<>(); // read while the recovery thread appends
         said.start();
         Logger tenure = (Logger) LoggerFactory.getLogger("org.chancery.engine.replay.Tenure");
         tenure.setLevel(Level.INFO);
@@ -129,14 +127,14 @@ class PostgresCrashIT {
     }
 
     /**
-     * Filings go on while it dies: each that was answered is there once, and none was half done. Nobody who compares the
-     * database with the ledger meanwhile takes what it lost for a hand's work.
+     * Submits applications during crashes. Each acknowledged one must exist exactly once, and none may be partial.
+     * Concurrent audits must not report the lost commits as tampering.
      */
     @Test
     void underLoadNothingIsLostAndNothingHappensTwice() throws Exception {
         ConcurrentLinkedQueue<String> filed = new ConcurrentLinkedQueue<>();
         try (Engine engine = node.start()) {
-            Semaphore allowed = new Semaphore(0); // however fast they are, half are left for the second crash
+            Semaphore allowed = new Semaphore(0); // holds back half of the work for the second crash
             List<Thread> clients = new ArrayList<>();
             for (int client = 0; client < 4; client++) {
                 String name = "client " + client + " ";
@@ -180,18 +178,18 @@ class PostgresCrashIT {
         }
     }
 
-    /** As people and programs do: the same filing again until it is answered. */
+    /** Retries the same application until it succeeds, as users and API clients do. */
     private static String insisting(Engine engine, String key) {
         while (true) {
             try {
                 return apply(engine, key);
             } catch (EngineException.NotCurrent | EngineException.UnknownOutcome e) {
-                Thread.onSpinWait(); // each refusal took its time already
+                Thread.onSpinWait(); // no back-off needed: each rejection takes time
             }
         }
     }
 
-    /** The node's process died with the server: all that is left is what the server had written. */
+    /** The node crashes together with the server, so only what the server had persisted remains. */
     @Test
     void aNodeThatStartsOnWhatACrashOrAnOlderCopyLeftHasAll() throws Exception {
         String first;
@@ -227,7 +225,7 @@ class PostgresCrashIT {
         }
     }
 
-    /** Its locks are taken by hand away from a living node, as a firewall does that forgets quiet connections. */
+    /** Terminates a running node's lock connection, like a firewall that drops idle connections. */
     @Test
     void oneNodeHasADatabaseForAsLongAsItLives() throws Exception {
         try (Engine engine = node.start()) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Who proposes and approves what, and on which evidence. */
+/** Tests the permissions and evidence required to propose and approve a release. */
 abstract class ProposalChecks extends EnactmentChecks {
 
     ProposalChecks(EnactmentOffice office) {
@@ -69,7 +69,7 @@ abstract class ProposalChecks extends EnactmentChecks {
         refuses("enactment.foreign", () -> law.propose(taking, AT_ONCE));
     }
 
-    /** Operaton reads attributes as the schema has them: without the spaces around. */
+    /** Operaton normalises attributes according to the schema, which trims surrounding spaces. */
     @ParameterizedTest
     @ValueSource(strings = {"isExecutable=\"", "<process id=\""})
     void aSpaceSmugglesNoProcessOfAnotherServiceIn(String attribute) {

@@ -29,7 +29,7 @@ import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The engine on a real quorum of three voters: two of them stop and come back. */
+/** Tests the engine with three real voters, two of which stop and restart. */
 @KeepInFastTier("I1: the engine changes nothing without a real quorum")
 class QuorumIT {
 
@@ -61,7 +61,7 @@ class QuorumIT {
                 .id();
     }
 
-    /** The public parts of what entered the log from this leaf on. */
+    /** Returns the public parts of the records from this leaf onwards. */
     private static List<String> recorded(Engine engine, long from) {
         return engine.ledger().leaves(from, engine.ledger().head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
@@ -69,8 +69,8 @@ class QuorumIT {
     }
 
     /**
-     * Every row of the database as a statement that would insert it, but for the rows that say which leaves it holds: a
-     * barrier adds to those. Asked beside the engine.
+     * Dumps all rows as INSERT statements over a direct connection. Leaf markers are excluded, because a barrier adds
+     * one.
      */
     private List<String> rows() throws SQLException {
         try (Connection beside =
@@ -88,7 +88,7 @@ class QuorumIT {
         }
     }
 
-    /** What must stay as it is when nothing was changed: rows, the case and its trail, the task and what it shows. */
+    /** State that a rejected command must not change: the rows, the case, its audit trail and the task. */
     private record Standing(List<String> rows, Cases.View view, List<Cases.Step> trail, Tasks.Detail task) {}
 
     private Standing standing(Engine engine, String number, String task) throws SQLException {
@@ -154,7 +154,7 @@ class QuorumIT {
                 .toList();
     }
 
-    /** A leaf gets its receipt as soon as a checkpoint that covers it is signed. */
+    /** Waits for the receipt, which is available once a checkpoint covering the leaf is signed. */
     private static Receipt receipt(Engine engine, long leaf) {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {

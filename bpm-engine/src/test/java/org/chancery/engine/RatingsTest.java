@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may rate what, who learns of it, and that it counts. */
+/** Tests rating permissions, visibility and counts. */
 @EachDatabase
 class RatingsTest {
 
@@ -59,7 +59,7 @@ class RatingsTest {
         }
     }
 
-    /** Whatever a test did. */
+    /** Must hold after every test. */
     @AfterEach
     void thePublicCountIsTheLedgers() throws IOException {
         Map<Grade, Long> counted = new HashMap<>();
@@ -118,7 +118,7 @@ class RatingsTest {
                 return refusal.code();
             }
         };
-        // The first one waits for its quorum while the others come.
+        // Delay the first commit so that the other requests overlap with it.
         office.ledger.beforeCommit(entry -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200)));
         try (ExecutorService threads = Executors.newFixedThreadPool(racers)) {
             assertThat(threads.invokeAll(Collections.nCopies(racers, rate)))

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What receipts show of the values that records commit to: to each as much as they may see, and every time provably. */
+/** Tests that receipts disclose only the committed values a user may see, and always verify. */
 @EachDatabase
 class ReceiptsTest {
 
@@ -65,7 +65,7 @@ class ReceiptsTest {
         engine.close();
     }
 
-    /** All values of all receipts of the case as one person gets them; each receipt has been verified. */
+    /** Verifies each of the actor's receipts for the case and returns all their values. */
     private Map<String, CommittedValue> values(Actor actor) {
         Map<String, CommittedValue> values = new TreeMap<>();
         for (long leaf : leaves()) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ManagementService;
 
-/** What the public part of a record tells of a task that was taken, given back, and cut short (I7). */
+/** Tests the public records of a task that is claimed, released and cancelled (I7). */
 class RecordedTransitionsTest {
 
     @TempDir
@@ -91,7 +91,7 @@ class RecordedTransitionsTest {
         assertThat(all).doesNotContain(AMR_LI.personId(), FOUNDER.personId(), "天山乳业", "650102199003074516");
     }
 
-    /** The one record that an act leaves. */
+    /** Runs the action and returns the single record it appends. */
     private JsonNode recorded(Runnable act) throws IOException {
         long before = ledger.head().size();
         act.run();

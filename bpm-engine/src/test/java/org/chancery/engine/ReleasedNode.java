@@ -2,7 +2,7 @@ package org.chancery.engine;
 
 import java.util.List;
 
-/** A node of some release, in types that all releases in one JVM share. It may be started again once it is closed. */
+/** A node of any product release, using only types that all releases in a JVM share. Can be restarted after closing. */
 public interface ReleasedNode extends AutoCloseable {
 
     ReleasedNode start();
@@ -10,10 +10,10 @@ public interface ReleasedNode extends AutoCloseable {
     /** @return the number of a new case */
     String apply(String key);
 
-    /** A clerk takes the task of this case. */
+    /** Claims the case's task as a clerk. */
     void claim(String number);
 
-    /** The title of a case as it stood at a leaf. */
+    /** Returns the title of a case as of the given leaf. */
     String title(String number, long leaf);
 
     String propose(String line);
@@ -22,21 +22,21 @@ public interface ReleasedNode extends AutoCloseable {
 
     void addShard(String name);
 
-    /** The version in force in each shard that runs. */
+    /** Returns the active schema version of each running shard. */
     List<Integer> inForceByShard();
 
-    /** Through the main shard's gate. */
+    /** Executes the statement through the main shard's commit gate. */
     void write(String sql);
 
-    /** The hash of its state, once it holds every leaf and neither audit nor self-check finds anything. */
+    /** Returns the state hash once all leaves are applied and both the audit and the integrity scan are clean. */
     String agreedState() throws InterruptedException;
 
-    /** The cells that differ while it does not run, as {@code TABLE.COLUMN}. */
+    /** Audits the stopped node and returns the differing cells as {@code TABLE.COLUMN}. */
     List<String> auditStopped();
 
     void repairStopped();
 
-    /** How many a judge finds in the ledger. */
+    /** Returns the number of deviations that the conformance checker finds in the ledger. */
     long deviations();
 
     @Override

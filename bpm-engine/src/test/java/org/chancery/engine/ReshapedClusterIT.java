@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** People work while nodes join and leave, and while the log's key is replaced. */
+/** Tests that requests succeed while nodes join and leave and while the log key is rotated. */
 @Tag(Suite.CLUSTER)
 class ReshapedClusterIT extends OnThreeNodes {
 
@@ -73,7 +73,7 @@ class ReshapedClusterIT extends OnThreeNodes {
         onceAllAnswer(() -> second.confirm(OTHER, number.get(), List.of(changes)));
     }
 
-    /** A node that was slow to answer counts as silent, and orders are rightly refused until it is heard again. */
+    /** Retries the action: a slow node counts as unreachable, so changes are rejected until it responds again. */
     private static void onceAllAnswer(Runnable act) throws InterruptedException {
         await("enough nodes answer", () -> {
             try {
@@ -97,12 +97,12 @@ class ReshapedClusterIT extends OnThreeNodes {
                                 .equals(List.of(ids))));
     }
 
-    /** What befalls the nodes while somebody files one application after the other. */
+    /** A cluster change that runs while a client keeps submitting applications. */
     private interface Change {
         void run(ConcurrentLinkedQueue<String> filed) throws Exception;
     }
 
-    /** @param used node at which the applicant is */
+    /** @param used the node that receives the applicant's requests */
     private void whileWorkGoesOn(int used, Change change) throws Exception {
         AtomicBoolean working = new AtomicBoolean(true);
         ConcurrentLinkedQueue<String> filed = new ConcurrentLinkedQueue<>();
@@ -139,7 +139,7 @@ class ReshapedClusterIT extends OnThreeNodes {
         }
     }
 
-    /** It replays no more than the tail. */
+    /** Starts the node and asserts that it loads a snapshot, so that only the log tail is replayed. */
     private void startFromASnapshot(int node) {
         Logger log = (Logger) LoggerFactory.getLogger("org.chancery.engine.replay.HeadStart");
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -174,7 +174,7 @@ class ReshapedClusterIT extends OnThreeNodes {
         });
     }
 
-    /** The applicant is sent to the next node first, as a proxy does; no request fails, and none is repeated. */
+    /** The applicant is first redirected to the next node, as by a proxy. No request fails or is retried. */
     @Test
     void workGoesOnWhileAllNodesRestartInTurnAndOneGetsANewCertificate() throws Exception {
         whileWorkGoesOn(2, filed -> {
@@ -210,7 +210,7 @@ class ReshapedClusterIT extends OnThreeNodes {
                 .contains(renewal.fingerprint());
     }
 
-    /** Officers replace it at a node that is stopped for it; the entries about it come from no engine. */
+    /** Officers rotate the key on a stopped node, so the rotation entries are not written by an engine. */
     @Test
     void workGoesOnWhileTheLogsStolenKeyIsReplaced() throws Exception {
         List<LogKeys.Officer> officers = Stream.of("clerk.test", "auditor.test")

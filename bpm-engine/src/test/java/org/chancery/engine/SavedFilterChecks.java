@@ -20,7 +20,7 @@ import org.chancery.engine.Inboxes.Whose;
 import org.chancery.engine.casefile.Sql;
 import org.junit.jupiter.api.Test;
 
-/** What a clerk keeps: filters and options. */
+/** Tests a clerk's saved filters and preferences. */
 abstract class SavedFilterChecks extends InboxChecks {
 
     SavedFilterChecks(InboxOffice office) {

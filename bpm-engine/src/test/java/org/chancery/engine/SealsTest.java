@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A case that was moved past its registrar: who may record it, how, and what it leaves. */
+/** Tests the permissions, procedure and records for recording a deviation: a skipped registrar task. */
 @EachDatabase
 class SealsTest {
 
@@ -83,7 +83,7 @@ class SealsTest {
         engine.close();
     }
 
-    /** As a witness does. */
+    /** Checks the new leaves for conformance, as a witness does. */
     private void judge() {
         long size = engine.ledger().head().size();
         for (; judged < size; judged++) {
@@ -160,7 +160,7 @@ class SealsTest {
         assertThat(seal().remarks()).as("rebuilt from the ledger").isEqualTo(before);
     }
 
-    /** A signature over N entries covers the case if its newest one stands before the N-th. */
+    /** A signature over N entries covers a case if the index of its newest entry is below N. */
     @Test
     void howFarEachWitnessHasComeIsToldWhileTheCaseGoesOn() {
         long newest = engine.ledger().head().size() - 1;
@@ -238,7 +238,7 @@ class SealsTest {
         refused("deviation.recorded", () -> engine.seals().propose(ADMIN, number, place, GROUND));
     }
 
-    /** The words are those of this node's own judge: whatever else a list says is left as it is. */
+    /** Descriptions come from this node's own checker; other listed findings are left unchanged. */
     @Test
     void whatAStatementListsIsSaidInWordsIfAJudgeHereFoundTheSame() {
         assertThat(listed).isNotEmpty().allSatisfy(one -> {

@@ -14,7 +14,7 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 import org.junit.jupiter.api.Test;
 
-/** What a search finds, of tasks and of cases, and for whom. */
+/** Tests task and case search, including visibility. */
 abstract class SearchChecks extends InboxChecks {
 
     SearchChecks(InboxOffice office) {
@@ -123,7 +123,7 @@ abstract class SearchChecks extends InboxChecks {
                 SECOND_OFFICER, erasures.request(OFFICER, erased, citizen(erased), Erasures.Ground.COURT_ORDER, true));
         assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
 
-        // A key is destroyed before any record tells of it.
+        // A key is destroyed before its erasure is recorded.
         erasures.request(OFFICER, keyless, citizen(keyless), Erasures.Ground.COURT_ORDER, true);
         assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
         office.node.keys.erase(citizen(keyless));

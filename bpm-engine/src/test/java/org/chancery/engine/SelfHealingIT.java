@@ -21,13 +21,13 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One of three nodes has a damaged ledger store, or a database that lies: the others carry on, and it is put right. */
+/** Tests repair of a node with a corrupt ledger store or database while the other two keep running. */
 @Tag(Suite.FAULTS)
 class SelfHealingIT extends OnThreeNodes {
 
     private static final String GROUND = "原因是演练中直接改动了数据库";
 
-    /** Several times what it takes to pass the lead on. */
+    /** Several times the duration of a leadership transfer. */
     private static final Duration CALM = Duration.ofMillis(1_500);
 
     @Override
@@ -50,7 +50,7 @@ class SelfHealingIT extends OnThreeNodes {
         nodes.put(node, new Node(quorum, engine));
     }
 
-    /** As OPERATING says it: only the store is moved away, so the database and the state beside it are ahead of it. */
+    /** Follows OPERATING: only the store is moved away, so the database and ledger state are ahead of it. */
     @Test
     void aNodeWithADamagedStoreRefusesAndIsRebuilt() throws Exception {
         int damaged = leader();
@@ -135,7 +135,7 @@ class SelfHealingIT extends OnThreeNodes {
         await("the only sound node leads", () -> engine(node).availability() == Availability.OPEN);
     }
 
-    /** An election may come at any time; a lead that goes round would never rest. */
+    /** Waits for a stable term. This tolerates a single election but not endless leadership transfers. */
     private void awaitCalm() throws InterruptedException {
         AtomicLong term = new AtomicLong(-1);
         AtomicLong since = new AtomicLong();

@@ -16,7 +16,7 @@ import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes with two shards; people work at one that does not lead the further shard. */
+/** Tests three nodes with two shards. Requests go to a node that does not lead the additional shard. */
 @Tag(Suite.CLUSTER)
 class ShardedClusterIT extends OnThreeNodes {
 
@@ -39,7 +39,7 @@ class ShardedClusterIT extends OnThreeNodes {
                 "all know of it",
                 () -> nodes.keySet().stream()
                         .allMatch(node -> engine(node).shards().all().size() == 2));
-        int dying = 2; // the first further shard prefers the second node
+        int dying = 2; // the first additional shard prefers the second node as leader
         ShardedEngine office = engine(3);
         String recipient = Moving.file(office, FOUNDER, "arrive", form("unknown", "65", ""));
         String sender = Moving.file(office, FOUNDER, "leave", form("oak", "31", recipient));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Several shards on one node are one office to whoever works there. */
+/** Tests that several shards on one node appear to users as a single engine. */
 @EachDatabase
 class ShardedEngineTest {
 
@@ -189,7 +189,7 @@ class ShardedEngineTest {
         refused(() -> engine.cases().start(FOUNDER, "leave", form("willow", "3101", ""), "willow"), "case.key-used");
     }
 
-    /** Each shard is asked directly, as by two nodes of which neither has read of the other's filing. */
+    /** Calls each shard directly, like two nodes that have not yet seen each other's application. */
     @Test
     void twoApplicationsThatTwoShardsTookUnderOneKeyAreEachKnownAgain() {
         BiFunction<Engine, String, String> filing = (asked, district) ->

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One transaction that moves two cases makes one record of both. Two applicants wait for the same hearing; a third
- * case's clerk opens it, and the signal lets both go on at once.
+ * Tests a transaction that advances two cases in a single record. Two applicants wait for the same hearing; the clerk
+ * of a third case opens it, and the signal resumes both cases.
  */
 @EachDatabase
 class SharedRecordTest {

@@ -11,7 +11,7 @@ import org.chancery.ledger.NodeKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that signs its records: each of them, and the ledger names its key once. */
+/** Tests that a signing node signs every record and records its key in the ledger once. */
 class SignedRecordsTest {
 
     @TempDir
@@ -52,7 +52,7 @@ class SignedRecordsTest {
                 .isNotEmpty()
                 .allMatch(record -> record.contains(
                         "\"signature\":{\"algorithm\":\"sm2\",\"key\":\"" + key.text() + "\",\"value\":\""));
-        // and without it from then on, as the setting may be taken back
+        // restart without the key, since signing can be switched off again
         long signed = node.ledger.head().size();
         try (Engine engine = node.start()) {
             LicenceNode.apply(engine, "unsigned");

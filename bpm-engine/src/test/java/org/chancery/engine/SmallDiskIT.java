@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node on a real file system of its own, which somebody else fills. Root alone may mount one. */
+/** Tests a node on its own file system while an unrelated file fills it. Mounting requires root. */
 @Requires(Tool.MOUNT)
 @Tag(Suite.FAULTS)
 class SmallDiskIT {
@@ -37,7 +37,7 @@ class SmallDiskIT {
     private static final long MEGABYTE = 1 << 20;
     private static final long FLOOR = 48 * MEGABYTE;
 
-    /** Below the floor, yet enough for what is under way. */
+    /** Below the free-space threshold, but enough for in-flight writes. */
     private static final long LEFT = 30 * MEGABYTE;
 
     @TempDir

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** A node keeps snapshots of the state, the ledger tells of them, and another node begins with one. */
+/** Tests writing state snapshots, recording their hashes and bootstrapping another node from them. */
 @EachDatabase
 class SnapshotsTest {
 
@@ -51,7 +51,7 @@ class SnapshotsTest {
         ledger.members(new Two("voter-1", answerers));
     }
 
-    /** {@code voter-1}, which leads, and {@code voter-2}. */
+    /** The leader {@code voter-1} and the follower {@code voter-2}. */
     private static final class Two extends TrialRoster {
 
         private Two(String self, Map<String, UnaryOperator<byte[]>> answerers) {
@@ -119,7 +119,7 @@ class SnapshotsTest {
         String number;
         try (Engine engine = start(1)) {
             number = apply(engine, "a");
-            work(engine, EACH); // and no further: of two states in quick succession one may be written, the other told
+            work(engine, EACH); // stop here: with two states in quick succession, one may be written and the other recorded
             until("a snapshot", () -> !snapshots(1).isEmpty());
             until("the ledger tells of it", () -> !told().isEmpty());
             work(engine, 2 * EACH);
@@ -139,14 +139,14 @@ class SnapshotsTest {
         }
     }
 
-    /** Whoever leads can write what it likes: a node that has another state says so, and no new node believes it. */
+    /** The leader can record any hash. A node with a different state reports it, and new nodes reject it. */
     @Test
     void aFalseHashInTheLedgerIsNamedAndNotBelieved() throws Exception {
         try (Engine engine = start(1)) {
             Transactions lying = new Transactions((ProcessEngineConfigurationImpl)
                     ((EngineNode) engine).processEngine().getProcessEngineConfiguration());
             lying.run(connection -> {
-                for (long size = EACH; size < 10 * EACH; size += EACH) { // so that the true one is not told
+                for (long size = EACH; size < 10 * EACH; size += EACH) { // prevents the correct hash from being recorded
                     new RegisterTables(connection).enter("state-hashed", String.valueOf(size), "false");
                 }
                 return true;

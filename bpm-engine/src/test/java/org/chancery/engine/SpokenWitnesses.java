@@ -18,7 +18,7 @@ import org.chancery.ledger.Sealing;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.Witnesses;
 
-/** Witnesses that have signed what a test says. */
+/** Witnesses whose signatures and statements are set by the test. */
 final class SpokenWitnesses implements Witnesses {
 
     static final Instant AT = Instant.parse("2026-03-02T02:00:00Z");
@@ -28,9 +28,9 @@ final class SpokenWitnesses implements Witnesses {
     private final List<Lawfulness> statements = new ArrayList<>();
 
     /**
-     * One more.
+     * Adds a witness.
      *
-     * @param size how many entries it has cosigned and judged; 0 if it has signed nothing
+     * @param size the number of entries it has cosigned and checked; 0 if it has signed nothing
      */
     SpokenWitnesses with(String name, long size, Optional<JudgeSilence> silence, Stream<List<Judgement>> findings) {
         Head head = new Head(size, new Hash(new byte[Hash.LENGTH]));

@@ -41,7 +41,7 @@ import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes, each with an engine and a database of its own: people work at any of them, one executes. */
+/** Tests three nodes with separate engines and databases: all accept requests, the leader executes them. */
 @Requires(Tool.POSTGRESQL)
 class StandbyIT extends OnThreeNodes {
 
@@ -176,7 +176,7 @@ class StandbyIT extends OnThreeNodes {
         agree();
     }
 
-    /** Whoever works at any node, the full one too, is served by the next leader; only if all are full is it said. */
+    /** The next leader serves all nodes, including the full one. Requests fail only if all disks are full. */
     @Test
     @Tag(Suite.CLUSTER)
     void aLeaderWhoseDiskIsFullIsRelievedByOneWithRoom() throws Exception {
@@ -205,7 +205,7 @@ class StandbyIT extends OnThreeNodes {
         agree();
     }
 
-    /** Before a write could fail its voter is stopped; its engine lives on, and catches up by itself. */
+    /** The voter is stopped before a write can fail; the engine keeps running and catches up automatically. */
     @Test
     @Tag(Suite.CLUSTER)
     void aNodeWhoseDiskIsSpentStandsAsideAndComesBack() throws Exception {
@@ -224,7 +224,7 @@ class StandbyIT extends OnThreeNodes {
         assertThat(aside.workload().openCases()).isEqualTo(1);
     }
 
-    /** No node can seal a case by itself: each shows what the witnesses of the others certify. */
+    /** No node can certify a case alone: each shows the certificates from the other nodes' witnesses. */
     @Test
     @Tag(Suite.CLUSTER)
     void aCaseIsSealedOnceTheWitnessesOfMostNodesHaveCertifiedIt() throws Exception {
@@ -247,7 +247,7 @@ class StandbyIT extends OnThreeNodes {
         }
     }
 
-    /** Nobody who works at another node notices more than a wait: each filing is answered, and each is one case. */
+    /** Users of other nodes see only a delay: each application succeeds and creates exactly one case. */
     @Test
     @KeepInFastTier("I2: work survives the death of the leading node, and takes effect once")
     void aLeaderThatDiesLosesNothingAndNothingHappensTwice() throws Exception {
@@ -292,7 +292,7 @@ class StandbyIT extends OnThreeNodes {
         agree();
     }
 
-    /** The database of the leading node dies; whoever works at another node notices no more than a wait. */
+    /** The leader's database crashes; users of other nodes see only a delay. */
     @Test
     @Tag(Suite.CLUSTER)
     void aLeaderWithoutItsDatabaseGivesTheLead() throws Exception {
@@ -319,7 +319,7 @@ class StandbyIT extends OnThreeNodes {
         agree();
     }
 
-    /** Whoever works at another node waits until a node leads that can write. */
+    /** Requests on other nodes wait until a node that can write becomes leader. */
     @Test
     @Tag(Suite.CLUSTER)
     void aNodeThatCannotWriteItsDatabaseNeitherLeadsNorSaysThatItStandsBy() throws Exception {
@@ -351,7 +351,7 @@ class StandbyIT extends OnThreeNodes {
         return nodes.get(node).quorum().ledger().members().orElseThrow();
     }
 
-    /** Compares a node's rows with the ledger without a pause, until it is stopped. */
+    /** Starts a thread that continuously compares a node's rows with the ledger until stopped. */
     private Thread watch(Engine engine, BooleanSupplier on, Queue<Object> alarms, AtomicInteger rounds) {
         return Thread.ofPlatform().start(() -> {
             while (on.getAsBoolean()) {
@@ -365,7 +365,7 @@ class StandbyIT extends OnThreeNodes {
         });
     }
 
-    /** Commits under way, a standby's replay, a promotion, a restart: none of it looks like a hand. */
+    /** In-flight commits, standby replay, promotion and restart must not be reported as tampering. */
     @Test
     @Tag(Suite.CLUSTER)
     void noNodeIsAlarmedWhileNodesComeAndGoUnderLoad() throws Exception {

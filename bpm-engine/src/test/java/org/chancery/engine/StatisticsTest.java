@@ -45,7 +45,7 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
-/** Figures of cases whose every duration is known, in two shards. Each test has a period of its own. */
+/** Tests statistics over cases with known durations in two shards. Each test uses its own period. */
 @EachDatabase
 class StatisticsTest {
 
@@ -117,7 +117,7 @@ class StatisticsTest {
         assertThat(step("check").standing()).isEqualTo(Standing.OVER);
     }
 
-    /** The shards' own medians are 2 and 200 minutes; no mean of those is 3. */
+    /** The per-shard medians are 2 and 200 minutes, so averaging them would not give 3. */
     @Test
     void percentilesOverShardsAreThoseOfAllRunsTogether() {
         List.of(1, 2, 3).forEach(minutes -> permit(WEST, ofMinutes(minutes), Duration.ZERO));
@@ -290,7 +290,7 @@ class StatisticsTest {
         PATIENT.complete(engine.tasks(), clerk, task, Map.of("verdict", "fine"));
     }
 
-    /** To the present moment, as the legal clock would. */
+    /** Sets the column to the current time, as the legal clock would. */
     private static void set(String number, String column) {
         ProcessEngine shard = processEngine(engine.shards().of(number));
         new Transactions((ProcessEngineConfigurationImpl) shard.getProcessEngineConfiguration())

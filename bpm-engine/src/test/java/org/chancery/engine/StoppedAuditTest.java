@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What hands can do to the files of a stopped node's database, and what its audit says of it. */
+/** Tests what the offline audit reports after a stopped node's database is tampered with. */
 @EachDatabase
 class StoppedAuditTest {
 
@@ -118,7 +118,7 @@ class StoppedAuditTest {
     }
 
     @Test
-    @Tag(EachDatabase.H2_ONLY) // PostgresIT has its statement
+    @Tag(EachDatabase.H2_ONLY) // PostgresIT covers the PostgreSQL variant
     void aTableThatCannotBeReadHidesNothing() throws Exception {
         edit(
                 "alter table ACT_RU_TASK alter column CREATE_TIME_ varchar(64)",
@@ -175,7 +175,7 @@ class StoppedAuditTest {
     }
 
     @Test
-    @Tag(EachDatabase.H2_ONLY) // H2 keeps it in a file
+    @Tag(EachDatabase.H2_ONLY) // needs H2's database file
     void cutOffItIsUnreadableAndStaysAsItIs() throws Exception {
         Path file = folder.resolve("engine.mv.db");
         try (RandomAccessFile cut = new RandomAccessFile(file.toFile(), "rw")) {
@@ -200,7 +200,7 @@ class StoppedAuditTest {
     }
 
     @Test
-    @Tag(EachDatabase.H2_ONLY) // H2 keeps it in a file
+    @Tag(EachDatabase.H2_ONLY) // needs H2's database file
     void filesThatAnotherProcessHoldsAreSaidToBeInUse() throws Exception {
         try (FileChannel held = FileChannel.open(folder.resolve("engine.mv.db"), StandardOpenOption.WRITE);
                 FileLock lock = held.lock()) {

@@ -27,14 +27,14 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casework.BareEngine;
 import org.junit.jupiter.api.Test;
 
-/** Which tasks a list has for whom, and in which order. */
+/** Tests the visibility and order of tasks in task lists. */
 abstract class TaskListChecks extends InboxChecks {
 
     TaskListChecks(InboxOffice office) {
         super(office);
     }
 
-    /** As the legal clock writes it. */
+    /** Sets the column as the legal clock would. */
     private void note(String number, String column) {
         transactions()
                 .run(connection ->

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 
 /**
  * Locates the BPMN files for the interoperability tests. By default these are the test models of Camunda 7, which the
- * build unpacks from Maven Central (see this module's pom). {@code -Dchancery.models=DIR} selects another folder.
+ * build unpacks from Maven Central (see this module's pom). {@code -Dchancery.models=DIR} selects another directory.
  */
 public final class ThirdPartyModels {
 
@@ -15,7 +15,7 @@ public final class ThirdPartyModels {
 
     private ThirdPartyModels() {}
 
-    /** Whether the default corpus is used. Expected counts and file names apply only to that corpus. */
+    /** Returns whether the default corpus is used. Expected counts and file names apply only to that corpus. */
     public static boolean isDefault() {
         return System.getProperty(PROPERTY, "").isEmpty();
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.engine.NoticeChannel.Letter;
 import org.chancery.engine.Notices.Contact;
 
-/** Where the channels of a test end. They answer as the address says, and what is stuck stays so until this is closed. */
+/** Fake channels whose outcome depends on the address. Sending to "stuck" blocks until this is closed. */
 final class TrialPost implements AutoCloseable {
 
     private final List<Letter> handed = new CopyOnWriteArrayList<>();
@@ -55,7 +55,7 @@ final class TrialPost implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits for one, and takes it out. */
+    /** Waits for a verification code and removes it. */
     String code(Contact to) {
         String code = box(to).orTimeout(60, TimeUnit.SECONDS).join();
         codes.remove(to);
@@ -66,9 +66,9 @@ final class TrialPost implements AutoCloseable {
         return codes.computeIfAbsent(to, first -> new CompletableFuture<>());
     }
 
-    /** Gives an address and confirms it. */
+    /** Adds an address and confirms it. */
     void reach(Notices notices, Actor applicant, Contact to) {
-        codes.remove(to); // of an attempt whose outcome was not known
+        codes.remove(to); // may be left over from an attempt with an unknown outcome
         notices.offer(applicant, to);
         notices.confirm(applicant, to.channel(), code(to));
     }

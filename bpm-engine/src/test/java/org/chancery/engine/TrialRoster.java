@@ -11,7 +11,7 @@ import org.chancery.ledger.NodeOrder;
 import org.chancery.ledger.Roster;
 import org.chancery.ledger.Voucher;
 
-/** The list of nodes without any nodes: {@code voter-1} leads, and this says at which of them people are signed in. */
+/** Cluster membership without real nodes. {@code voter-1} leads; the test sets where users are signed in. */
 public class TrialRoster extends TrialLine implements Roster {
 
     volatile String signedInAt = "voter-1";
@@ -22,7 +22,7 @@ public class TrialRoster extends TrialLine implements Roster {
         this("voter-1", new HashMap<>());
     }
 
-    /** @param answerers by member and topic, shared by all members */
+    /** @param answerers request handlers by member and topic, shared by all members */
     public TrialRoster(String self, Map<String, UnaryOperator<byte[]>> answerers) {
         super(self, answerers);
     }

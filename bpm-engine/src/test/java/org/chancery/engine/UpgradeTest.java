@@ -28,7 +28,7 @@ import org.chancery.ledger.PersonKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** This release and the next one on one ledger (ADR 0030). */
+/** Tests the current and the next release on one ledger (ADR 0030). */
 @EachDatabase
 class UpgradeTest {
 
@@ -192,7 +192,7 @@ class UpgradeTest {
         }
     }
 
-    /** The leader's rounds may add a leaf between the two looks. */
+    /** Retries if a background task on the leader appends a leaf between the two reads. */
     private void assertAgree(ReleasedNode one, ReleasedNode other) throws InterruptedException {
         long size;
         List<String> states;
@@ -238,7 +238,7 @@ class UpgradeTest {
         return TrialDatabase.emptyIn(folder(node)) instanceof EngineConfig.Database.Postgres server ? server.url() : "";
     }
 
-    /** The first node leads; the others read the same leaves, and may not append. */
+    /** Returns a node's view of the ledger: node 1 leads; the others read the same leaves but cannot append. */
     private Ledger ledgerOf(int node) {
         Optional<Members> members = Optional.of(member(node));
         InvocationHandler standby = (proxy, method, arguments) -> switch (method.getName()) {

@@ -8,7 +8,7 @@ import org.chancery.engine.Witnessed.Cosigned;
 import org.chancery.engine.Witnessed.Stated;
 import org.junit.jupiter.api.Test;
 
-/** A screen that goes on showing a case changes when the case does, not with every entry of the log. */
+/** Tests that the displayed progress changes only with the case, not with every log entry. */
 class WitnessedTest {
 
     private static final Instant THEN = Instant.parse("2026-03-02T02:00:00Z");

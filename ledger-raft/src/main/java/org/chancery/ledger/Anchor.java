@@ -9,16 +9,15 @@ import org.chancery.ledger.verify.ProofVerifier;
 import org.chancery.ledger.verify.Transitions;
 
 /**
- * What the main ledger tells of a side ledger at one moment. Whatever stood in the side ledger then can be proven up to a
- * checkpoint of the main one, and whoever reads the main one sees that the other never forgot or changed anything in
- * between.
+ * A side ledger's tree head as recorded in the main ledger. Every entry it covers can be proven up to a main
+ * checkpoint, and readers of the main ledger can verify that the side ledger is append-only.
  *
- * <p>In a record it is a transition of type {@value #TYPE}: {@code checkpoint} holds the lines of a C2SP tlog-checkpoint
- * (name, size, root), {@code proof} those of a consistency proof (RFC 9162 §2.1.4) from the anchor before.
+ * <p>It is recorded as a transition of type {@value #TYPE}: {@code checkpoint} holds the lines of a C2SP
+ * tlog-checkpoint (name, size, root), and {@code proof} a consistency proof (RFC 9162 §2.1.4) from the previous anchor.
  *
  * @param log the side ledger's name
- * @param head its size, at least 1, and root
- * @param proof that the tree of the anchor before is a prefix of this one; empty in the first
+ * @param head its size (at least 1) and root
+ * @param proof proof that the previous anchor's tree is a prefix of this one; empty for the first anchor
  */
 public record Anchor(String log, Head head, List<Hash> proof) {
 
@@ -31,7 +30,7 @@ public record Anchor(String log, Head head, List<Hash> proof) {
         proof = List.copyOf(proof);
     }
 
-    /** The members of its transition. */
+    /** Returns the fields of this anchor's transition. */
     public Map<String, Object> told() {
         return Map.of(
                 "checkpoint",
@@ -40,14 +39,14 @@ public record Anchor(String log, Head head, List<Hash> proof) {
                 proof.stream().map(Hash::base64).toList());
     }
 
-    /** The anchors in the public part of a record, without those that are not written as they should be. */
+    /** Returns the anchors in a record's public part, skipping malformed ones. */
     public static List<Anchor> in(byte[] publicPart) {
         return Transitions.of(TYPE, publicPart).stream()
                 .flatMap(told -> read(told).stream())
                 .toList();
     }
 
-    /** Reads the members of a transition; empty if they are not written in the one way there is. */
+    /** Parses the fields of a transition; empty if they are not in canonical form. */
     public static Optional<Anchor> read(Map<String, ?> told) {
         if (!(told.get("checkpoint") instanceof String checkpoint)
                 || !(told.get("proof") instanceof List<?> proof)
@@ -70,13 +69,13 @@ public record Anchor(String log, Head head, List<Hash> proof) {
                 : Optional.empty();
     }
 
-    /** Whether its log can be one beside this one: so called but for the last part. Otherwise it is some stranger's. */
+    /** Returns whether the log's name differs from {@code main} only in its last segment. Any other log is foreign. */
     public boolean isBeside(String main) {
         int last = main.lastIndexOf('/') + 1;
         return !log.equals(main) && log.startsWith(main.substring(0, last)) && log.indexOf('/', last) < 0;
     }
 
-    /** Whether it proves that its log goes on from where the anchor before it was, or is the first one. */
+    /** Returns whether this anchor proves consistency with the previous one, or is a valid first anchor. */
     public boolean follows(Optional<Anchor> before) {
         return before.map(last -> last.log().equals(log) && ProofVerifier.consistent(last.head(), head, proof))
                 .orElse(proof.isEmpty());

@@ -10,15 +10,15 @@ import org.chancery.ledger.verify.ReadingReceiptText;
 import org.chancery.ledger.verify.Rfc6962;
 
 /**
- * The Merkle tree (RFC 9162 §2.1) over the events that share one entry of a side ledger. Each leaf has a salt of its own,
- * made from one secret seed, so that a receipt shows one reading and lets nobody guess the others. Not for several threads.
+ * The Merkle tree (RFC 9162 §2.1) over the events batched in one side ledger entry. Each leaf has its own salt, derived
+ * from a secret seed, so a receipt discloses one reading without making the others guessable. Not thread-safe.
  */
 public final class BatchTree {
 
     private final byte[] seed;
     private final List<byte[]> leaves = new ArrayList<>();
 
-    /** @param seed random, and never shown */
+    /** @param seed random and never disclosed */
     public BatchTree(Salt seed) {
         this.seed = seed.bytes();
     }
@@ -27,12 +27,15 @@ public final class BatchTree {
         add(leaf(reading, salt(leaves.size())));
     }
 
-    /** A reading with a salt of its own, by its {@link #leaf}: the tree stays the same when both are forgotten. */
+    /**
+     * Adds an independently salted reading by its {@link #leaf} hash, so erasing reading and salt leaves the tree
+     * unchanged.
+     */
     public void add(Hash leaf) {
         leaves.add(leaf.bytes());
     }
 
-    /** An event of another kind. Its leaf begins with a byte that no reading's line does. */
+    /** Adds an event other than a reading. Its leaf starts with a byte that no reading line starts with. */
     public void add(byte[] event) {
         leaves.add(Rfc6962.leaf(ByteBuffer.allocate(1 + Salt.LENGTH + event.length)
                 .put((byte) 0)
@@ -46,17 +49,17 @@ public final class BatchTree {
     }
 
     /**
-     * The receipt of one reading, as a file's text.
+     * Returns the text of the receipt file for one reading.
      *
-     * @param ofEntry the {@linkplain SideLedgers#receipt receipt of the entry} whose {@code events} and {@code root} are
-     *     this tree's head
-     * @throws IllegalArgumentException if another event is at this place
+     * @param ofEntry the {@linkplain SideLedgers#receipt receipt of the entry} whose {@code events} and {@code root}
+     *     are this tree's head
+     * @throws IllegalArgumentException if a different event is at this position
      */
     public String receipt(int place, Measurement reading, Receipt ofEntry) {
         return receipt(place, reading, salt(place), ofEntry);
     }
 
-    /** The same of a reading with a salt of its own. */
+    /** Returns the text of the receipt file for an independently salted reading. */
     public String receipt(int place, Measurement reading, Salt salt, Receipt ofEntry) {
         if (!Arrays.equals(leaves.get(place), leaf(reading, salt).bytes())) {
             throw new IllegalArgumentException("a different event is at position " + place);

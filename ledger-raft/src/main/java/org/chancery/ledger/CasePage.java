@@ -14,10 +14,10 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.PageText;
 
 /**
- * What one self-contained page proves of a case: it holds the receipts, the files that give its elements and fields
- * their names, and the program that checks all of it in any browser, without a server.
+ * A self-contained HTML proof of a case. It embeds the receipts, the files that name the case's elements and fields,
+ * and a script that verifies everything offline in any browser.
  *
- * @param receipts of the case's records in the order of the log, with their values, shown or withheld
+ * @param receipts receipts of the case's records in log order, with their values disclosed or withheld
  * @param deployment receipt of the record that deployed the model; empty if there are no files
  * @param files files of that deployment by name
  */
@@ -29,21 +29,21 @@ public record CasePage(List<Receipt> receipts, Optional<Receipt> deployment, Map
     }
 
     /**
-     * The page as a file.
+     * Renders the page.
      *
-     * @param address of the public verification, which the page's QR code leads to: http or https, at most 200 characters
+     * @param address URL of the public verification page, encoded in the QR code: http or https, at most 200 characters
      * @param key verifier key of the log
-     * @param zone in which the page shows times
+     * @param zone time zone for displayed times
      */
     public String html(String address, String key, ZoneId zone) {
         return html(address, key, LogKeys.UNCHANGED, zone);
     }
 
     /**
-     * As {@link #html(String, String, ZoneId)}, for a log that changed its key.
+     * Like {@link #html(String, String, ZoneId)}, for a log that has rotated its key.
      *
-     * @param history what {@code log.keys} tells now: with it whoever trusts an earlier key can read the page
-     * @throws LedgerException.Unavailable if that is no such file
+     * @param history current content of {@code log.keys}, which lets readers who trust an earlier key verify the page
+     * @throws LedgerException.Unavailable if the history is malformed
      */
     public String html(String address, String key, String history, ZoneId zone) {
         List<String> texts = receipts.stream().map(Receipt::text).toList();
@@ -58,12 +58,12 @@ public record CasePage(List<Receipt> receipts, Optional<Receipt> deployment, Map
         }
     }
 
-    /** The program of the page, for other pages that check receipts. */
+    /** Returns the verification script, for other pages that verify receipts. */
     public static String script() {
         return resource("verify.js");
     }
 
-    /** SHA-256, in hex and one a line, of what stands around the proofs in pages of each version of this program. */
+    /** Returns the SHA-256 of each version's page template (the page without its proofs), in hex, one per line. */
     public static String shells() {
         return resource("pages.txt");
     }

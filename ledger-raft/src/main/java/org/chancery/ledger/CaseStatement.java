@@ -1,10 +1,10 @@
 package org.chancery.ledger;
 
 /**
- * What a judge states of a case that has ended; signed by a witness it is the case's certificate
- * ({@code org.chancery.ledger.verify.CaseCertificateNote} describes it).
+ * A conformance checker's statement about an ended case. Signed by a witness, it becomes the case certificate (see
+ * {@code org.chancery.ledger.verify.CaseCertificateNote}).
  *
  * @param caseName the case's pseudonym
- * @param json the statement: an object with sorted names on one line (RFC 8785); no personal data
+ * @param json the statement as a single-line canonical JSON object (RFC 8785); no personal data
  */
 public record CaseStatement(String caseName, String json) {}

@@ -3,10 +3,10 @@ package org.chancery.ledger;
 import java.util.UUID;
 
 /**
- * The answer to an append: the record stands in the log.
+ * The result of a successful append: the record is committed to the log.
  *
  * @param id the record's id
- * @param index its leaf index, from 0
+ * @param index its zero-based leaf index
  * @param term Raft term in which it was committed
  */
 public record Committed(UUID id, long index, long term) {}

@@ -8,20 +8,19 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The space left on a node's disks, and what it still suffices for. Below a floor nothing new is recorded, so that what
- * is under way can end, and whoever makes room has some to work with. A write that fails for want of space would end more
- * than itself: neither Raft nor the store goes on after one.
+ * Tracks a node's free disk space. Below a minimum nothing new is recorded, so that in-flight work can finish and the
+ * operator has room to clean up. Neither Raft nor the store can continue after a write fails on a full disk.
  *
- * <p>May be used by any thread.
+ * <p>Thread-safe.
  */
 public final class DiskSpace {
 
     private static final DiskSpace UNLIMITED = new DiskSpace(() -> Long.MAX_VALUE, 0);
 
-    /** There is room again once there is an eighth more than the floor: a disk on the verge does not flicker. */
+    /** Space counts as sufficient again at one eighth above the minimum, to avoid flapping. */
     private static final int MORE = 8;
 
-    /** What is left when a voter takes nothing more, as a part of the floor. */
+    /** A voter stops accepting entries when free space falls below the minimum divided by this. */
     private static final int LAST = 4;
 
     private final LongSupplier measured;
@@ -34,21 +33,21 @@ public final class DiskSpace {
     }
 
     /**
-     * The disks that hold a folder and the folders in it, each of which may be a mount of its own; the fullest counts. They
-     * are looked at once a second at most.
+     * Tracks a directory and its subdirectories, which may be separate mounts; the fullest one counts. Measures at most
+     * once a second.
      *
-     * @param floor bytes below which nothing new is recorded; 0 for no floor
+     * @param floor free bytes below which nothing new is recorded; 0 for no minimum
      */
     public static DiskSpace of(Path folder, long floor) {
         return new DiskSpace(new Looking(folder.toFile()), floor);
     }
 
-    /** As somebody else measures it, each time it is asked for; for trials. */
+    /** Reads the free space from the supplier on every call; for tests. */
     public static DiskSpace measured(LongSupplier free, long floor) {
         return new DiskSpace(free, floor);
     }
 
-    /** Of whoever does not care. */
+    /** Returns an instance that never runs low. */
     public static DiskSpace unlimited() {
         return UNLIMITED;
     }
@@ -58,23 +57,23 @@ public final class DiskSpace {
         return measured.getAsLong();
     }
 
-    /** Bytes below which nothing new is recorded. */
+    /** Free bytes below which nothing new is recorded. */
     public long floor() {
         return floor;
     }
 
-    /** Whether there is too little for anything new: from the floor on, until there is an eighth more than it. */
+    /** Returns whether space is too low for new records: true from the minimum until one eighth above it. */
     public synchronized boolean isLow() {
         low = free() < (low ? floor + floor / MORE : floor);
         return low;
     }
 
-    /** Whether there is too little even for what other nodes record: a quarter of the floor. */
+    /** Returns whether space is too low even for replication: below a quarter of the minimum. */
     public boolean isSpent() {
         return free() < floor / LAST;
     }
 
-    /** How much there is and how much there has to be, for logs and health checks. */
+    /** Describes the free and required space, for logs and health checks. */
     public String words() {
         return megabytes(free()) + " MB are left, and nothing new is recorded below " + megabytes(floor) + " MB";
     }
@@ -83,7 +82,7 @@ public final class DiskSpace {
         return bytes >> 20;
     }
 
-    /** Asks the system, but not for every transaction. */
+    /** Caches the measurement, to avoid a system call per transaction. */
     private static final class Looking implements LongSupplier {
 
         private static final long PACE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What tells a finding from others of the same code at the same element in one entry: the SHA-256, in the 43 characters of
- * base64url, of the step's number and then of the details, by their names in order, name and value: each as its length in
- * bytes of UTF-8, a colon, these bytes and a comma.
+ * Distinguishes findings with the same code and element in one entry. The fingerprint is the SHA-256 (43 base64url
+ * characters) of the step number, then each detail's name and value, sorted by name. Each item is encoded as its UTF-8
+ * byte length, a colon, the bytes and a comma.
  *
- * <p>Records name deviations by it for ever. Codes, and names and values of details, are therefore a format: whoever
- * changes one parts recordings from what they record.
+ * <p>Records refer to deviations by fingerprint permanently. Codes and detail names and values are therefore a
+ * persistent format: changing one breaks those references.
  */
 public final class FindingMark {
 
     private FindingMark() {}
 
     /**
-     * @param step number of the transition within the entry, from 0; -1 if it is about the entry as a whole
+     * @param step zero-based index of the transition in the entry; -1 for the entry as a whole
      * @param details named values of the finding
      */
     public static String of(long step, Map<String, String> details) {

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Says what witnesses find in cases: one sentence for each code of a finding. The English one, {@linkplain Wording#plain
- * plain}, is the reason that witnesses sign. Bundles: {@code findings} beside this class, zh-CN and en; the verifier for
- * browsers is built with them too.
+ * Localised messages for conformance findings, one sentence per code. The {@linkplain Wording#plain plain} English
+ * message is the reason that witnesses sign. The {@code findings} bundles (zh-CN and en) are also built into the
+ * browser verifier.
  */
 public final class FindingWords {
 
@@ -22,7 +22,7 @@ public final class FindingWords {
 
     private final ResourceBundle bundle;
 
-    /** @param locale Chinese, or else English is spoken */
+    /** @param locale Chinese; any other locale selects English */
     public FindingWords(Locale locale) {
         bundle = ResourceBundle.getBundle(
                 "org.chancery.ledger.findings",
@@ -31,10 +31,10 @@ public final class FindingWords {
     }
 
     /**
-     * @param code what was found
-     * @param element of the model; may be empty
-     * @param details named values, as the finding has them; {@code NAMEOrg} is the organisation of the person NAME
-     * @return empty if this code is not known here
+     * @param code the finding's code
+     * @param element the model element; may be empty
+     * @param details the finding's named values; {@code NAMEOrg} is the organisation of the person NAME
+     * @return empty if the code is unknown
      */
     public Optional<Wording> of(String code, String element, Map<String, String> details) {
         return bundle.containsKey(code) && !code.startsWith(TITLE)
@@ -42,7 +42,7 @@ public final class FindingWords {
                 : Optional.empty();
     }
 
-    /** What a finding is called in a few words; empty if this code is not known here. */
+    /** Returns the short title of a finding; empty if the code is unknown. */
     public Optional<String> title(String code) {
         String key = TITLE + code;
         return bundle.containsKey(key) ? Optional.of(bundle.getString(key)) : Optional.empty();
@@ -62,7 +62,7 @@ public final class FindingWords {
                 parts.add(new Wording.Term(
                         kind(place.group(2)), details.get(name), details.getOrDefault(name + "Org", "")));
             } else {
-                text(parts, "{" + name + "}"); // a detail that was not told
+                text(parts, "{" + name + "}"); // the detail was not supplied
             }
         }
         text(parts, text.substring(at));

@@ -5,35 +5,35 @@ import java.util.Locale;
 import java.util.UUID;
 
 /**
- * Encryption of private parts for the members of the group (AES-256-GCM, record id as associated data). The data key
- * is wrapped once per member, so that re-keying re-wraps and re-encrypts nothing.
+ * Encrypts private parts for the members of the group (AES-256-GCM, record id as associated data). The data key is
+ * wrapped once per member, so re-keying only re-wraps it and re-encrypts no data.
  */
 public interface GroupCipher {
 
     /**
-     * Names of all generations of the group's key, the oldest first; the last one seals. A new one comes with {@link
-     * Quorum#renewGroupKey}.
+     * Returns the names of all group key generations, oldest first; the last is used for encryption.
+     * {@link Quorum#renewGroupKey} adds one.
      */
     List<String> generations();
 
-    /** Why they were renewed, and which voters got another key of their own, the oldest first; no first key is among them. */
+    /** Returns the rotations of the group key and of member keys, oldest first. Initial keys are not listed. */
     List<Renewal> renewals();
 
     /**
-     * A key that was made in the place of another one.
+     * A key rotation.
      *
-     * @param key name of the generation; for {@link Reason#MISSING} of the voter's new own key
-     * @param voters whose own key was replaced
+     * @param key name of the new generation; for {@link Reason#MISSING}, of the voter's new member key
+     * @param voters the voters whose member key was replaced
      */
     record Renewal(String key, Reason reason, List<String> voters) {
 
-        /** Why it was. */
+        /** The reason for a rotation. */
         public enum Reason {
-            /** The operator renewed the generation, and no voter's own key. */
+            /** The operator rotated the group key only. */
             ROUTINE,
-            /** The operator says that these voters' own keys may be in other hands. */
+            /** The operator reported that these voters' member keys may be compromised. */
             LOST,
-            /** A voter's own key was not there when the node started; the generation stayed. */
+            /** A voter's member key was missing at startup; the group key is unchanged. */
             MISSING;
 
             public String label() {
@@ -48,9 +48,11 @@ public interface GroupCipher {
 
     byte[] seal(UUID recordId, byte[] plain);
 
-    /** Whether it was sealed under the newest generation. Who was shut out since can still seal under the others. */
+    /** Returns whether the ciphertext uses the latest generation. Revoked members can still encrypt with older ones. */
     boolean isNewest(byte[] sealed);
 
-    /** @throws LedgerException.Unreadable if the bytes were altered or sealed under a key this member does not hold */
+    /**
+     * @throws LedgerException.Unreadable if the bytes were altered or encrypted with a key this member does not hold
+     */
     byte[] open(UUID recordId, byte[] sealed);
 }

@@ -1,13 +1,13 @@
 package org.chancery.ledger;
 
-/** Text that others wrote, as it may stand on a screen beside ours. */
+/** Makes untrusted text safe to display. */
 public final class Harmless {
 
     private Harmless() {}
 
     /**
-     * The text without characters that nobody sees and that change what is seen: those that move a terminal's cursor, turn
-     * the direction of writing or have no width stand as their code, as in JSON. Line breaks stay.
+     * Escapes, as in JSON, invisible characters that affect rendering: terminal controls, bidirectional overrides and
+     * zero-width characters. Line feeds are preserved.
      */
     public static String of(String text) {
         if (text.chars().noneMatch(Harmless::mayHide)) {

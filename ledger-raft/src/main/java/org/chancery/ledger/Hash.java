@@ -7,7 +7,7 @@ public final class Hash extends Octets {
 
     public static final int LENGTH = 32;
 
-    /** @throws IllegalArgumentException if these are not 32 bytes */
+    /** @throws IllegalArgumentException if the length is not 32 bytes */
     public Hash(byte[] bytes) {
         super(bytes, LENGTH, "hash");
     }

@@ -3,7 +3,7 @@ package org.chancery.ledger;
 import java.time.Duration;
 import org.chancery.ledger.raft.NewMember;
 
-/** A node on its way into a cluster, from {@link Cluster#join} or {@link Cluster#renew}. For one thread. */
+/** A node waiting to join a cluster, from {@link Cluster#join} or {@link Cluster#renew}. Not thread-safe. */
 public final class Joining {
 
     private final NewMember member;
@@ -12,20 +12,20 @@ public final class Joining {
         this.member = member;
     }
 
-    /** The line that two administrators have to order, see {@link NodeOrder}. */
+    /** Returns the change line that two administrators must approve; see {@link NodeOrder}. */
     public String change() {
         return member.change();
     }
 
-    /** SHA-256 of its certificate, in hex, for them to compare. */
+    /** Returns the hex SHA-256 of the node's certificate, for the administrators to compare. */
     public String fingerprint() {
         return member.fingerprint();
     }
 
     /**
-     * Asks the members until one of them knows the order, and completes the folder with what it gives.
+     * Polls the members until one has applied the change, then completes the data directory from its response.
      *
-     * @return false if none did in that time; it may be called again
+     * @return false on timeout; the call can be repeated
      */
     public boolean await(Duration atMost) {
         return member.await(atMost);

@@ -4,77 +4,76 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The second opinion that a witness asks about every entry before it says which are lawful.
+ * Checks log entries for conformance on behalf of a witness.
  *
- * <p>One judge serves one witness. It is given every entry of the log, in order, from number 0 on, by one thread at a
- * time; a new judge is given all of them again: after a restart of the witness, if entries turn out not to be those that
- * it cosigned, and once {@link #couldSeeMore}. It must depend on the entries alone (and on what they name by hash), so
- * that any two judges of the same log that had everything agree.
+ * <p>Each checker serves one witness and receives every entry in order from index 0, on one thread at a time. The log
+ * is replayed to a new checker after a witness restart, when entries differ from those the witness cosigned, and when
+ * {@link #couldSeeMore} is true. Results must depend only on the entries and on content they reference by hash, so that
+ * any two checkers with complete input agree.
  *
- * <p>One that names its {@link #rules} is spared that after a restart: it puts by what it knows, and another one goes on
- * from there. What it says then must be what one says that was given every entry.
+ * <p>A checker that declares its {@link #rules} avoids the replay after a restart: it saves its state and a new
+ * instance resumes from it. The results must equal those of a full replay.
  */
 @FunctionalInterface
 public interface Judge {
 
     /**
-     * Judges the next entry.
+     * Checks the next entry.
      *
      * @param leaf its index
-     * @param record its bytes as they are hashed into the tree: the public part
-     * @return what was found, in order; {@link Judgement.Lawful} may be left out, so an empty list says that all is
-     *     lawful
-     * @throws LedgerException if it cannot judge now, as what it put by cannot be had; it is then as if it had not been
-     *     given the entry, and is given it again
-     * @throws JudgeMemory.Contradicted if what it put by is not what it was
+     * @param record its public part, as hashed into the tree
+     * @return the findings in order; {@link Judgement.Lawful} may be omitted, so an empty list means conformant
+     * @throws LedgerException if the saved state is temporarily unavailable; the call has no effect and the entry is
+     *     delivered again
+     * @throws JudgeMemory.Contradicted if the saved state has been altered
      */
     List<Judgement> judge(long leaf, byte[] record);
 
     /**
-     * What it states of cases that have ended: of all of them when asked the first time, then of those that entries
-     * since have told of; some at a time, empty when there are no more. Asked on the thread that judges.
+     * Returns the next batch of statements about ended cases, or an empty list if none remain. Covers all ended cases
+     * at first, then those affected by later entries. Called on the checking thread.
      *
      * @param origin the log's name
-     * @param head all entries judged so far, with the root of their tree
-     * @throws LedgerException.Unavailable if what it put by cannot be had now; it may be asked again
+     * @param head tree head of the entries checked so far
+     * @throws LedgerException.Unavailable if the saved state is temporarily unavailable; can be retried
      */
     default List<CaseStatement> ended(String origin, Head head) {
         return List.of();
     }
 
     /**
-     * Whether something that an entry names by hash could not be had when it was needed, and can be had now: a new judge
-     * that is given all entries may then judge what this one could not. May ask a server that is slow.
+     * Returns whether content referenced by hash was unavailable when needed and is available now, so that a replay
+     * with a new checker could check more. May block on a slow server.
      */
     default boolean couldSeeMore() {
         return false;
     }
 
     /**
-     * Names all that decides what it says of an entry, its own code foremost: judges of the same rules say the same of
-     * the same entries. Empty if it cannot put by what it knows.
+     * Identifies everything that determines the results, above all the checker's code: checkers with the same version
+     * agree on the same entries. Empty if the checker cannot save its state.
      */
     default Optional<String> rules() {
         return Optional.empty();
     }
 
-    /** Before all else, if it has {@link #rules}: its memory, in which there may be something already. */
+    /** Supplies the state store, which may already hold data. Called first, if the checker has a {@link #rules}. */
     default void begin(JudgeMemory memory) {}
 
     /**
-     * Puts by what it holds of cases, and changes nothing of what it says.
+     * Writes the per-case state to the state store, without affecting results.
      *
-     * @return what else the next one needs to know
-     * @throws LedgerException.Unavailable if it cannot; it goes on as before and may be asked again
+     * @return the remaining state that a successor needs
+     * @throws LedgerException.Unavailable on failure; the checker stays usable and the call can be retried
      */
     default byte[] putBy() {
         return new byte[0];
     }
 
     /**
-     * Goes on where another one of the same rules put by, with the same memory.
+     * Resumes from the state saved by a checker with the same rules version and state store.
      *
-     * @param rest what that one returned
+     * @param rest the value that checker returned when saving
      */
     default void goOn(byte[] rest) {}
 }

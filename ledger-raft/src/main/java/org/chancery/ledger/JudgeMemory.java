@@ -3,29 +3,29 @@ package org.chancery.ledger;
 import java.util.Optional;
 
 /**
- * What a judge need not hold in memory: it puts it by under a name and finds it again, also another judge of the same
- * {@linkplain Judge#rules rules} after a restart of the witness. What is found is what was put by: whoever can write the
- * witness's files but has not its key cannot change it.
+ * A persistent key-value store for conformance checker state. After a witness restart it is available to a new checker
+ * with the same {@linkplain Judge#rules rules version}. Values are authenticated: they cannot be altered without the
+ * witness's key.
  *
- * <p>May be asked from any thread. {@link LedgerException.Unavailable} says that the disk or the log does not answer
- * now; nothing is lost, and the same may be asked again.
+ * <p>Thread-safe. {@link LedgerException.Unavailable} means that the disk or the log is temporarily unavailable;
+ * nothing is lost and the call can be retried.
  */
 public interface JudgeMemory {
 
-    /** What was put by last under this name; empty if nothing was. */
+    /** Returns the latest value stored under this name, if any. */
     Optional<byte[]> get(String name);
 
-    /** Puts by; what was there before under this name is forgotten. It lasts with the next thing the witness keeps. */
+    /** Stores or replaces a value. It becomes durable when the witness next saves its state. */
     void put(String name, byte[] known);
 
     /**
-     * An entry that was judged, as the log shows it now. A log may lie: the judge holds it against what it knows of it.
+     * Reads an already checked entry from the log again. The log is untrusted, so the checker must verify the result.
      *
-     * @param leaf its index, less than the number of entries judged
+     * @param leaf its index, less than the number of entries checked
      */
     byte[] entry(long leaf);
 
-    /** What was put by and what the log shows do not agree: one of them is not what was judged. All is read anew. */
+    /** The saved state and the log disagree, so one has changed since it was checked. Triggers a full replay. */
     final class Contradicted extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,9 @@
 package org.chancery.ledger;
 
 /**
- * Why a witness makes no newer statement of what is lawful. What it stated before still holds for the head it names.
+ * The reason a witness issues no new conformance statements. Earlier statements remain valid for their tree heads.
  *
- * @param why one sentence or the kind of the failure, in English; the node's log has the rest
- * @param lasting whether its judge has stopped for good: only a start of the node lets it judge again. Otherwise it
- *     tries again by itself
+ * @param why one English sentence or the type of failure; details are in the node's log
+ * @param lasting whether the checker has stopped until the node restarts; otherwise it retries automatically
  */
 public record JudgeSilence(String why, boolean lasting) {}

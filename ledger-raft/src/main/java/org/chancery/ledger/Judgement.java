@@ -1,34 +1,34 @@
 package org.chancery.ledger;
 
-/** What a second opinion holds of one transition, or of an entry as a whole. */
+/** The result of checking one transition, or an entry as a whole, for conformance. */
 public sealed interface Judgement {
 
-    /** It follows from the model and from what the log says before it. */
+    /** The transition is consistent with the model and the preceding log. */
     record Lawful() implements Judgement {}
 
     /**
-     * It does not. The log goes on; the case cannot be sealed.
+     * A deviation from the model. The log continues, but the case cannot be certified.
      *
-     * @param caseId the case's pseudonym as the record has it
+     * @param caseId the case's pseudonym, as in the record
      * @param leaf index of the entry
-     * @param element id of the model's element; empty if the deviation is in none
-     * @param reason what is wrong, one line in English for technical readers; no personal data
+     * @param element id of the model element; empty if none applies
+     * @param reason one line in English for technical readers; no personal data
      */
     record Deviation(String caseId, long leaf, String element, String reason) implements Judgement {}
 
     /**
-     * A deviation that was named before is recorded from here on: one authorised person gave its ground and another
-     * confirmed it. It stays named for ever; it alone does not keep the case from being sealed any more.
+     * An earlier deviation has been formally recorded: one authorised person gave a reason and another confirmed it. It
+     * remains listed but no longer blocks certification.
      *
      * @param caseId the case's pseudonym
      * @param leaf index of the entry that records it
-     * @param of index of the entry that deviates
+     * @param of index of the deviating entry
      * @param element as in the deviation
      * @param reason as in the deviation
      */
     record Recorded(String caseId, long leaf, long of, String element, String reason) implements Judgement {
 
-        /** Whether this is the deviation that it records. */
+        /** Returns whether this finding records the given deviation. */
         public boolean records(Deviation deviation) {
             return deviation.caseId().equals(caseId)
                     && deviation.leaf() == of
@@ -38,10 +38,10 @@ public sealed interface Judgement {
     }
 
     /**
-     * It could not be judged; never to be taken for lawful.
+     * The entry could not be checked. It must never be treated as conformant.
      *
      * @param leaf index of the entry
-     * @param reason why not, one line in English; no personal data
+     * @param reason one line in English; no personal data
      */
     record NotJudged(long leaf, String reason) implements Judgement {}
 }

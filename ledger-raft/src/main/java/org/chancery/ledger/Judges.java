@@ -2,21 +2,24 @@ package org.chancery.ledger;
 
 import java.util.Optional;
 
-/** Makes judges. The ledger knows no models; who does gives this to a witness that runs in a process of its own. */
+/**
+ * Creates conformance checkers for a standalone witness. Implemented outside the ledger, which has no knowledge of
+ * models.
+ */
 @FunctionalInterface
 public interface Judges {
 
-    /** A new judge that reads the models which entries name from here. */
+    /** Creates a checker that loads referenced models from the given source. */
     Judge reading(Models models);
 
-    /** Files of models by hash. */
+    /** Provides model files by hash. */
     @FunctionalInterface
     interface Models {
 
         /**
-         * The file; empty if it cannot be had now. Asked by one thread at a time.
+         * Returns the file, or empty if it is currently unavailable. Called by one thread at a time.
          *
-         * @param sha256 base64url without padding, as records name it
+         * @param sha256 base64url without padding, as in records
          */
         Optional<byte[]> byHash(String sha256);
     }

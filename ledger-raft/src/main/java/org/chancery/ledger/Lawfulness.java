@@ -5,9 +5,9 @@ import java.util.List;
 import org.chancery.ledger.verify.Findings;
 
 /**
- * A witness's signed statement of which entries are lawful: all of them up to a size, but for the ones it lists. Two are
- * equal if they are the same signed note. No record, since it keeps its list as it was written once: the list may be
- * long, and is asked for more often than it changes.
+ * A witness's signed statement that all entries up to a tree size are conformant, except those listed. Statements are
+ * equal if their signed notes are. Not a record class, because it caches the rendered findings, which can be long and
+ * are read often.
  */
 public final class Lawfulness {
 
@@ -18,18 +18,18 @@ public final class Lawfulness {
     private final List<Judgement> findings;
     private final String note;
 
-    /** Written when it is first asked for; whoever comes at the same moment writes the same. */
+    /** Computed lazily; a race is harmless because all threads compute the same value. */
     private volatile Written written;
 
     private record Written(String text, Hash digest) {}
 
     /**
-     * @param witness name of the key that signed it
-     * @param verifierKey that key, C2SP signed-note
-     * @param head what was judged; the witness has cosigned it too
-     * @param at when it was signed
-     * @param findings every deviation and everything not judged, in the order of the log; never {@link Judgement.Lawful}
-     * @param note the statement, a C2SP signed-note; {@code org.chancery.ledger.verify.LawfulnessNote} describes it
+     * @param witness name of the signing key
+     * @param verifierKey that key, in C2SP signed-note format
+     * @param head the checked tree head, which the witness has also cosigned
+     * @param at signing time
+     * @param findings all deviations and unchecked entries in log order; never {@link Judgement.Lawful}
+     * @param note the statement as a C2SP signed-note; see {@code org.chancery.ledger.verify.ConformanceNote}
      */
     public Lawfulness(
             String witness, String verifierKey, Head head, Instant at, List<Judgement> findings, String note) {
@@ -41,27 +41,27 @@ public final class Lawfulness {
         this.note = note;
     }
 
-    /** Name of the key that signed it. */
+    /** Name of the signing key. */
     public String witness() {
         return witness;
     }
 
-    /** That key, C2SP signed-note. */
+    /** The verifier key, in C2SP signed-note format. */
     public String verifierKey() {
         return verifierKey;
     }
 
-    /** What was judged. */
+    /** The checked tree head. */
     public Head head() {
         return head;
     }
 
-    /** When it was signed. */
+    /** The signing time. */
     public Instant at() {
         return at;
     }
 
-    /** Every deviation and everything not judged, in the order of the log. */
+    /** All deviations and unchecked entries, in log order. */
     public List<Judgement> findings() {
         return findings;
     }
@@ -71,12 +71,12 @@ public final class Lawfulness {
         return note;
     }
 
-    /** The list of findings as anybody may check it: UTF-8, one line each; {@link #findingsDigest} is over its bytes. */
+    /** Returns the published findings list, one per line. {@link #findingsDigest} covers its UTF-8 bytes. */
     public String findingsText() {
         return written().text();
     }
 
-    /** SHA-256 of the list, which the statement carries. */
+    /** SHA-256 of the findings list, as included in the statement. */
     public Hash findingsDigest() {
         return written().digest();
     }
@@ -91,7 +91,7 @@ public final class Lawfulness {
         return known;
     }
 
-    /** Eight hex digits of the key that signed it, as its verifier key has them. */
+    /** Returns the signing key's id: eight hex digits, as in the verifier key. */
     public String keyId() {
         return verifierKey.substring(witness.length() + 1, witness.length() + 9);
     }

@@ -2,14 +2,14 @@ package org.chancery.ledger;
 
 import java.util.UUID;
 
-/** A refusal of the ledger. Each kind says what happened, whether anything changed, and what the caller may do. */
+/** A ledger error. Each subclass states what happened, whether anything changed and what the caller can do. */
 public abstract sealed class LedgerException extends RuntimeException {
 
     private LedgerException(String message, Throwable cause) {
         super(message, cause);
     }
 
-    /** No majority of voters answers. Nothing was changed; the same append may be tried again later. */
+    /** No majority of voters responds. Nothing was changed; the append can be retried later. */
     public static final class NoQuorum extends LedgerException {
         public NoQuorum(String detail) {
             super("No quorum: nothing was changed, try again later (" + detail + ")", null);
@@ -27,8 +27,8 @@ public abstract sealed class LedgerException extends RuntimeException {
     }
 
     /**
-     * The answer did not come in time. The record may stand in the log now or later; only a later successful append
-     * settles it, then {@link Ledger#find} tells. Never retry it blindly under a new id.
+     * The append timed out, and the record may or may not be committed. After a later append succeeds,
+     * {@link Ledger#find} gives the outcome. Never retry blindly under a new id.
      */
     public static final class UnknownOutcome extends LedgerException {
         private final UUID recordId;
@@ -75,7 +75,7 @@ public abstract sealed class LedgerException extends RuntimeException {
         }
     }
 
-    /** A sealed part cannot be opened: it was altered, or its key is not held here. */
+    /** A private part cannot be decrypted: it was altered, or this node lacks the key. */
     public static final class Unreadable extends LedgerException {
         public Unreadable(String what, Throwable cause) {
             super(what, cause);

@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one node knows of its group.
+ * One node's view of its group.
  *
  * @param origin the log's name
  * @param term current Raft term
- * @param leader id of the leading peer, if one is known
- * @param quorum whether a majority of voters answers at present
- * @param personKeys whether a majority answers for the keys of persons too: they are a group of their own, and while it
- *     lacks one no key can be made or erased
- * @param singleMachine whether all voters run on this machine: such a quorum survives a crash of the process, not the
- *     loss of the disk
+ * @param leader id of the leader, if known
+ * @param quorum whether a majority of voters currently responds
+ * @param personKeys whether the separate subject key group also has a quorum; without one, no key can be created or
+ *     erased
+ * @param singleMachine whether all voters run on this machine; such a group survives a process crash but not the loss
+ *     of the disk
  * @param head size and root on this node
- * @param peers every voter
+ * @param peers all voters
  */
 public record LedgerStatus(
         String origin,
@@ -27,7 +27,7 @@ public record LedgerStatus(
         Head head,
         List<Peer> peers) {
 
-    /** What a voter is to the group at present. */
+    /** A voter's current Raft role. */
     public enum Role {
         LEADER,
         FOLLOWER,
@@ -40,10 +40,10 @@ public record LedgerStatus(
      *
      * @param id its name in the group
      * @param address host and port of its Raft endpoint
-     * @param role what it is at present
+     * @param role its current Raft role
      * @param kind 'engine', 'standby' or 'log-only'
-     * @param head its size and root where known (always, for voters in this process)
-     * @param trouble why it does not run although it should, e.g. a damaged store with its remedy
+     * @param head its size and root, if known (always for voters in this process)
+     * @param trouble why it is unexpectedly down, e.g. a damaged store, with the remedy
      */
     public record Peer(
             String id, String address, Role role, String kind, Optional<Head> head, Optional<String> trouble) {}

@@ -7,9 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The resources of C2SP tlog-tiles, by path: {@code /checkpoint}, {@code /tile/<L>/<N>[.p/<W>]} and {@code
- * /tile/entries/<N>[.p/<W>]}. Partial tiles are made on demand and stay available for ever. A path that is written in
- * any other way than the standard's names nothing. May be asked by any thread.
+ * Serves the C2SP tlog-tiles resources by path: {@code /checkpoint}, {@code /tile/<L>/<N>[.p/<W>]} and
+ * {@code /tile/entries/<N>[.p/<W>]}. Partial tiles are generated on demand and never expire. Non-canonical paths are
+ * not found. Thread-safe.
  */
 public final class LogFiles {
 
@@ -21,21 +21,21 @@ public final class LogFiles {
     private final Tiles tiles;
     private final Supplier<Checkpoint> newest;
 
-    /** @param newest the checkpoint to serve now */
+    /** @param newest supplies the checkpoint to serve */
     public LogFiles(Tiles tiles, Supplier<Checkpoint> newest) {
         this.tiles = tiles;
         this.newest = newest;
     }
 
     /**
-     * A resource.
+     * An HTTP resource.
      *
-     * @param cacheControl value of the header of that name
-     * @param worthCompressing whether it is text; hashes are not
+     * @param cacheControl value of the Cache-Control header
+     * @param worthCompressing true for entry bundles, which are text; hashes do not compress
      */
     public record Resource(byte[] body, String contentType, String cacheControl, boolean worthCompressing) {}
 
-    /** The resource at this path, which begins with a slash; empty if the log has none. */
+    /** Returns the resource at this path, which starts with a slash; empty if there is none. */
     public Optional<Resource> get(String path) {
         if (path.equals("/checkpoint")) {
             byte[] note = newest.get().note().getBytes(StandardCharsets.UTF_8);

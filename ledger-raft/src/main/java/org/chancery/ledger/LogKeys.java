@@ -14,68 +14,68 @@ import org.chancery.ledger.verify.KeyHistory;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * What becomes of a log's keys: each change is an entry of the log, ordered by named officers, whose signatures
- * stand in it. On a node that does not run; the voters are started for it, no engine is. What is broken off half-way is
- * brought to its end by the next call with the same order.
+ * Manages a log's signing keys. Each change is a log entry that carries the signatures of the officers who authorised
+ * it. The node must be stopped; its voters are started temporarily, without an engine. Repeating an interrupted call
+ * completes it.
  */
 public final class LogKeys {
 
-    /** What {@code log.keys} says while nothing has become of the log's first key. */
+    /** The content of {@code log.keys} before any key change. */
     public static final String UNCHANGED = KeyHistory.NONE.text();
 
     private LogKeys() {}
 
-    /** Whose key changes, of the lines that stand under the log's checkpoints. */
+    /** Selects one of the keys that sign the log's checkpoints. */
     public sealed interface Line {
 
         /** Ed25519, which every log has. */
         record Main() implements Line {}
 
-        /** A further one, whose new key will lie in a file. */
+        /** An additional key whose replacement is stored in a file. */
         record Further(Signing.Algorithm algorithm) implements Line {}
 
         /**
-         * P-256, whose new key lies in the token that the settings name.
+         * The P-256 key whose replacement is in the configured token.
          *
-         * @param label of the new key, which was made there and is not the present one
+         * @param label label of the new key, which must already exist there and differ from the current key
          */
         record InToken(String label) implements Line {}
     }
 
-    /** Why a key ends. */
+    /** The reason for retiring a key. */
     public sealed interface Reason {
 
-        /** It served long enough. One officer orders it. */
+        /** Routine rotation. Requires one officer. */
         record Routine() implements Reason {}
 
-        /** Nobody has it any more. One officer orders it. */
+        /** The key is lost. Requires one officer. */
         record Lost() implements Reason {}
 
-        /** Somebody else may have had it since then. Two officers order it. */
+        /** The key may have been compromised since the given time. Requires two officers. */
         record Compromised(Instant since) implements Reason {}
     }
 
     /**
-     * One who orders it.
+     * An officer who authorises a change.
      *
-     * @param name the officer's name as {@code officers.vkey} in the data folder has it; it will be public
-     * @param file the officer's own key, PKCS#12 with its password beside it
+     * @param name the name in the data directory's {@code officers.vkey}; it becomes public
+     * @param file the officer's PKCS#12 key, with its password file next to it
      */
     public record Officer(String name, Path file) {}
 
     /**
-     * What came of it.
+     * The result of a key change.
      *
-     * @param key the verifier key that signs from now on, of the line that was changed
-     * @param entries the log's entries about it, by index
+     * @param key the verifier key now active in the changed slot
+     * @param entries indexes of the log entries that record the change
      */
     public record Change(String key, List<Long> entries) {}
 
     /**
-     * A {@code log.keys} that was made again.
+     * The result of rebuilding {@code log.keys}.
      *
-     * @param entries those whose receipts it holds, by index
-     * @param leftOut entries about keys that the officers did not order
+     * @param entries indexes of the entries whose receipts it holds
+     * @param leftOut key entries that the officers did not authorise
      */
     public record Rebuilt(List<Long> entries, List<Long> leftOut) {
         public Rebuilt {
@@ -84,37 +84,39 @@ public final class LogKeys {
         }
     }
 
-    /** As {@link #change(QuorumConfig, Line, Reason, List, Clock)}, of the Ed25519 key. */
+    /** Like {@link #change(QuorumConfig, Line, Reason, List, Clock)}, for the Ed25519 key. */
     public static Change change(QuorumConfig config, Reason reason, List<Officer> officers, Clock clock) {
         return change(config, new Line.Main(), reason, officers, clock);
     }
 
     /**
-     * Ends the present key of a line and begins a new one.
+     * Retires a slot's current key and activates a new one.
      *
-     * @param config as the node is started; for a new key in a token, still with the key of before
-     * @throws LedgerException.Unavailable nothing was changed, or the same call goes on with it; the message says why
+     * @param config the node's configuration; for a token, still naming the old key
+     * @throws LedgerException.Unavailable nothing was changed, or repeating the call resumes it; the message gives the
+     *     cause
      */
     public static Change change(QuorumConfig config, Line line, Reason reason, List<Officer> officers, Clock clock) {
         return new KeyChange(config, clock).run(line, reason, officers);
     }
 
     /**
-     * Begins a further line of a log that has entries: makes its key, or takes the token's, and records it. One officer
-     * orders it.
+     * Adds a signature algorithm to a non-empty log: generates a key or uses the token's, and records it. Requires one
+     * officer.
      *
-     * @param config with the line, as the node is started from then on
-     * @throws LedgerException.Unavailable nothing was changed, or the same call goes on with it; the message says why
+     * @param config the node's future configuration, including the algorithm
+     * @throws LedgerException.Unavailable nothing was changed, or repeating the call resumes it; the message gives the
+     *     cause
      */
     public static Change begin(QuorumConfig config, Signing.Algorithm line, List<Officer> officers, Clock clock) {
         return new LineChange(config, line, clock).begin(officers);
     }
 
     /**
-     * Ends a further line, records that, and removes its key; whoever demands it gets no receipts from then on. One
-     * officer orders it.
+     * Removes an additional signature algorithm, records that and deletes its key. Verifiers that require it cannot
+     * accept later receipts. Requires one officer.
      *
-     * @return with the log's Ed25519 key
+     * @return a result with the log's Ed25519 key
      * @throws LedgerException.Unavailable as {@link #begin}
      */
     public static Change end(QuorumConfig config, Signing.Algorithm line, List<Officer> officers, Clock clock) {
@@ -122,41 +124,41 @@ public final class LogKeys {
     }
 
     /**
-     * Records that a key which the log gave up earlier was stolen.
+     * Records that a retired key was compromised.
      *
      * @param key text form of the key
-     * @throws LedgerException.Unavailable nothing was changed; the message says why
+     * @throws LedgerException.Unavailable nothing was changed; the message gives the cause
      */
     public static Change stolen(QuorumConfig config, String key, Instant since, List<Officer> officers, Clock clock) {
         return new KeyChange(config, clock).stolen(key, since, officers);
     }
 
     /**
-     * Makes a {@code log.keys} that is gone again out of the log's own entries, with receipts under the key that signs
-     * now; what the folder's officers did not order stays out. Receipts under earlier keys nobody can make again: whoever
-     * knows only such a key learns the present one from another copy of the file, or from its operator.
+     * Rebuilds a lost {@code log.keys} from the log, with receipts under the current key. Entries not authorised by the
+     * node's officers are skipped. Receipts under earlier keys cannot be recreated, so a verifier that knows only an
+     * earlier key must get the current one from another copy of the file or from the operator.
      *
-     * @throws LedgerException.Unavailable nothing was written; the message says why
+     * @throws LedgerException.Unavailable nothing was written; the message gives the cause
      */
     public static Rebuilt rebuilt(QuorumConfig config) {
         return new KeyRecovery(config).run();
     }
 
     /**
-     * What {@code log.keys} in this data folder tells whoever asks; empty if the file is gone though a key was changed,
-     * or if a cluster's node cannot follow its log's entries about keys for want of {@code officers.vkey}.
+     * Returns the content of {@code log.keys} to publish. Empty if the file is missing after a key change, or if a
+     * cluster node cannot apply key entries because it lacks {@code officers.vkey}.
      *
-     * @param data of a node, running or not
+     * @param data data directory of a running or stopped node
      */
     public static Optional<String> history(Path data) {
         return KeyChange.told(data);
     }
 
     /**
-     * Makes an officer's key, or reads it.
+     * Loads an officer's key, creating it if necessary.
      *
      * @return its verifier key, for {@code officers.vkey}
-     * @throws LedgerException.Unavailable if the name cannot be an officer's, or the file cannot be used
+     * @throws LedgerException.Unavailable if the name is invalid or the file is unusable
      */
     public static String officer(Officer officer) {
         KeyOrder.requirePlain(officer.name());

@@ -3,11 +3,11 @@ package org.chancery.ledger;
 import java.time.Instant;
 
 /**
- * A device's reading as a receipt shows it. Its format is described in {@code org.chancery.ledger.verify}.
+ * A device reading as it appears in a receipt. The format is described in {@code org.chancery.ledger.verify}.
  *
- * @param at by the device's clock
- * @param value a number or a text, as it is read out
- * @param sequence of the device's message that brought it
- * @param quality how far it was believed: {@code trusted}, or why not
+ * @param at time by the device's clock
+ * @param value a number or text, in display form
+ * @param sequence sequence number of the device message that carried it
+ * @param quality {@code trusted}, or the reason it is not
  */
 public record Measurement(String device, String attribute, Instant at, String value, long sequence, String quality) {}

@@ -5,57 +5,58 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The other members of a Raft group, for what they tell each other beside the log. They are asked over the group's own
- * connections: mutual TLS, so that whoever asks and whoever answers is a member.
+ * Request-response messaging between the members of a Raft group, outside the log. It uses the group's mutual TLS
+ * connections, so both sides are authenticated as members.
  *
- * <p>All methods may be called from any thread.
+ * <p>Thread-safe.
  */
 public interface Members {
 
     /** Name of this member, {@code voter-N}. */
     String self();
 
-    /** Which nodes there are, and how that is changed. */
+    /** Returns the cluster membership. */
     Roster roster();
 
-    /** Who leads, as far as this member knows. */
+    /** Returns the leader, as far as this member knows. */
     Optional<String> leader();
 
     /**
-     * Whether this member leads, and a majority, asked now, knows of no later term: then its log has all that was committed
-     * before the call (Ongaro's dissertation, §6.4). One that was paused or cut off takes itself for the leader a while
-     * longer. Returns within about half a second.
+     * Confirms with a majority that this member is still the leader, so that its log has everything committed before
+     * the call (Ongaro's dissertation, §6.4). A paused or partitioned leader would otherwise not notice a newer term
+     * for a while. Returns within about half a second.
      */
     boolean confirmsLead();
 
     /**
-     * Asks a member and waits for its answer. What it did before it failed to answer is not known.
+     * Sends a request to a member and waits for the response. Without a response, the outcome is unknown.
      *
-     * @param topic what the question is about, letters and dashes
+     * @param topic selects the handler; letters and dashes
      * @param question up to 8 MB
-     * @param patience for the answer
-     * @throws LedgerException.Unavailable if it did not answer
+     * @param patience maximum time to wait for the response
+     * @throws LedgerException.Unavailable if the member did not respond
      */
     byte[] ask(String member, String topic, byte[] question, Duration patience);
 
     /**
-     * Says whether this member's engine can act. While it cannot, it gives the lead, should it be elected, to a member
-     * that can.
+     * Sets whether this member's engine can execute commands. If elected while it cannot, the member transfers
+     * leadership to one that can.
      */
     void mayLead(boolean can);
 
     /**
-     * Says up to which form this member's engine reads records; it writes the newest that it reads. While a living member
-     * reads only older ones, as during an upgrade, this one appends nothing, and gives the lead to that member.
+     * Sets the newest record format that this member's engine reads, which is also the one it writes. While a live
+     * member reads only older formats, as during an upgrade, this member does not append and transfers leadership to
+     * it.
      */
     void reads(int form);
 
     /**
-     * Gives the lead to another member if this one has it, so that nobody has to wait for an election when it stops.
-     * Returns once another one leads, or after a few seconds if none takes it.
+     * Transfers leadership away from this member, to avoid an election timeout when it stops. Returns once another
+     * member leads, or after a few seconds.
      */
     void handOver();
 
-    /** Names the one that answers what other members ask here. Called on a thread of its own for each question. */
+    /** Registers the handler for a topic. Each request is handled on its own thread. */
     void answer(String topic, UnaryOperator<byte[]> answerer);
 }

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** A ledger beside which there is no other, and can be none. */
+/** Null object for a ledger that cannot have side ledgers. */
 enum NoSideLedgers implements SideLedgers {
     INSTANCE;
 

@@ -10,9 +10,9 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * A node's own key, with which it signs the records that it makes; named as the node. Safe for use by several threads.
+ * The key with which a node signs its records, named after the node. Thread-safe.
  *
- * <p>A record carries the signature as its member {@code signature}, over its canonical text without that member; see
+ * <p>A record's {@code signature} field covers its canonical text without that field; see
  * {@link org.chancery.ledger.verify.NodeSignature}.
  */
 public final class NodeKey {
@@ -22,7 +22,7 @@ public final class NodeKey {
     private final NoteSigner signer;
     private final VerifierKey key;
 
-    /** With what records may be signed. */
+    /** Signature algorithms for records. */
     public enum Algorithm {
         ED25519(SignatureAlgorithm.ED25519),
         /** ECDSA on P-256 with SHA-256. */
@@ -43,9 +43,9 @@ public final class NodeKey {
     }
 
     /**
-     * The key in {@code node.ALGORITHM.p12} of this folder, its password beside it; made there if there is none.
+     * Loads or creates {@code node.ALGORITHM.p12} and its password file in the directory.
      *
-     * @throws LedgerException.Unavailable if the file cannot be read, or is another node's
+     * @throws LedgerException.Unavailable if the file is unreadable or belongs to another node
      */
     public static NodeKey inFile(Path folder, String node, Algorithm algorithm) {
         Path file = folder.resolve(ROLE + "." + algorithm.algorithm.label() + ".p12");
@@ -53,24 +53,24 @@ public final class NodeKey {
     }
 
     /**
-     * A P-256 key that never leaves its token.
+     * Opens a P-256 key that never leaves its token.
      *
-     * @throws LedgerException.Unavailable if the token is away, refuses the PIN or has no such key
+     * @throws LedgerException.Unavailable if the token is unavailable, rejects the PIN or has no such key
      */
     public static NodeKey inToken(Signing.Token token, String node) {
         return new NodeKey(TokenKey.open(token, node));
     }
 
-    /** The public half, as a C2SP verifier key. */
+    /** Returns the public key as a C2SP verifier key. */
     public String text() {
         return key.text();
     }
 
     /**
-     * What a record gets as {@code signature}.
+     * Signs a record and returns the value of its {@code signature} field.
      *
-     * @param record canonical JSON, without that member
-     * @throws LedgerException.Unavailable if the key's token does not sign
+     * @param record canonical JSON without that field
+     * @throws LedgerException.Unavailable if the token fails to sign
      */
     public Map<String, String> sign(byte[] record) {
         return Map.of(

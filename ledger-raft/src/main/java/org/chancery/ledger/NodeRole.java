@@ -4,16 +4,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a node of a cluster is ordered to be (ADR 0023). All of them vote, and keep every ledger and the keys. */
+/** The assigned role of a cluster node (ADR 0023). All roles vote and store every ledger and the keys. */
 public enum NodeRole {
-    /** Executes while it leads, and replays otherwise; as each is at first. */
+    /** Executes commands as the leader and replays them otherwise. The default. */
     ENGINE,
-    /** Replays, and leads only while no engine can. */
+    /** Replays, and becomes leader only while no engine node can. */
     STANDBY,
-    /** Starts without engine, database and console. As long as it still has them, it is a standby. */
+    /** Starts without engine, database and console. Acts as a standby while it still has them. */
     LOG_ONLY;
 
-    /** As orders and the list of nodes spell it. */
+    /** Returns the name used in membership changes and in the node list. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

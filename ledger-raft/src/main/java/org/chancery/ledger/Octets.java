@@ -3,12 +3,12 @@ package org.chancery.ledger;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Bytes of a fixed length with a meaning of their own: unchangeable, compared by value with their like only. */
+/** An immutable byte string of fixed length, compared by value with instances of the same class. */
 abstract sealed class Octets permits Hash, Salt {
 
     private final byte[] bytes;
 
-    /** @throws IllegalArgumentException if these are more or fewer bytes */
+    /** @throws IllegalArgumentException if the length is wrong */
     Octets(byte[] bytes, int length, String what) {
         if (bytes.length != length) {
             throw new IllegalArgumentException("a " + what + " has " + length + " bytes, this has " + bytes.length);
@@ -16,12 +16,12 @@ abstract sealed class Octets permits Hash, Salt {
         this.bytes = bytes.clone();
     }
 
-    /** A copy. */
+    /** Returns a copy of the bytes. */
     public final byte[] bytes() {
         return bytes.clone();
     }
 
-    /** RFC 4648 §4 with padding, as signed notes, proofs and receipts write it. */
+    /** Returns padded base64 (RFC 4648 §4), as used in signed notes, proofs and receipts. */
     public final String base64() {
         return Base64.getEncoder().encodeToString(bytes);
     }

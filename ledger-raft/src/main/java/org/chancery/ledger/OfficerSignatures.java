@@ -13,15 +13,15 @@ import org.chancery.ledger.verify.Officers;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** Signatures of the officers of {@code officers.vkey} on a text of the office: lines of a C2SP signed note. */
+/** Creates and verifies C2SP signed-note signature lines of the officers in {@code officers.vkey}. */
 public final class OfficerSignatures {
 
     private OfficerSignatures() {}
 
     /**
-     * @param text ends in a newline, and begins with what kind of text it is
-     * @return the line, without its end
-     * @throws LedgerException.Unavailable if the officer's key cannot be used
+     * @param text starts with its document type and ends in a newline
+     * @return the signature line without its terminator
+     * @throws LedgerException.Unavailable if the officer's key is unusable
      */
     public static String sign(LogKeys.Officer officer, String text) {
         if (!Files.exists(officer.file())) {
@@ -36,8 +36,8 @@ public final class OfficerSignatures {
     }
 
     /**
-     * How many different officers who hold office have signed this text; none if the file that names them is missing or
-     * cannot be read. Lines that are no signatures count for nothing.
+     * Counts the distinct active officers who signed the text; 0 if the officers file is missing or unreadable.
+     * Malformed lines are ignored.
      */
     public static long count(Path officers, String text, List<String> lines) {
         List<SignedNote> notes =

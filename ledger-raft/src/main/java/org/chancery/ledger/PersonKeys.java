@@ -6,46 +6,45 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One secret key per person, in a small replicated store of its own, apart from the ledger and from its backups. Who a
- * person id stands for is the caller's to say: the same human being may have an id, and so a key, of their own in every
- * case.
+ * Stores one secret key per data subject in a small replicated store, separate from the ledger and its backups. The
+ * caller defines subject ids: one person may have a different id and key in every case.
  *
- * <p>Erasing a key is real: the store's Raft log is purged up to the deletion and its snapshot rewritten before
- * {@link #erase} returns, or it says which members have yet to do so. All methods may be called from
- * any thread and on any member; writes wait for a quorum and throw the same errors as {@link Ledger#append}.
+ * <p>Erasure is physical: before {@link #erase} returns, the store's Raft log is purged up to the deletion and its
+ * snapshot is rewritten, or the result lists the members that have yet to do so. All methods are thread-safe and work
+ * on any member. Writes wait for a quorum and throw the same errors as {@link Ledger#append}.
  */
 public interface PersonKeys {
 
-    /** Most keys that one call may create: an entry of so many is far shorter than a segment of the store's log. */
+    /** Maximum keys created per call, which keeps an entry far smaller than a Raft log segment. */
     int MOST_AT_ONCE = 1_000;
 
-    /** The person's 256-bit key, created on first use. Refuses a person whose key was erased. */
+    /** Returns the subject's 256-bit key, creating it on first use. Fails if the key was erased. */
     default byte[] create(String personId) {
         return createAll(List.of(personId)).get(personId);
     }
 
     /**
-     * The 256-bit keys of several persons by their ids; those that do not exist are created together, in one change of
-     * the store. None is created if one of the persons' keys was erased.
+     * Returns the subjects' 256-bit keys by id, creating the missing ones atomically. None is created if any of the
+     * keys was erased.
      *
      * @throws IllegalStateException if a key was erased
      */
     Map<String, byte[]> createAll(Collection<String> personIds);
 
-    /** The person's key; empty if it never existed or was erased. */
+    /** Returns the subject's key; empty if it never existed or was erased. */
     Optional<byte[]> find(String personId);
 
     /**
-     * As {@link #find}, for whoever asks thousands of times a second: of a key that it lacks a member asks its leader
-     * once, and from then on only looks whether it has got it.
+     * Like {@link #find}, for hot paths: a member queries the leader once for a missing key, and afterwards checks only
+     * locally.
      *
-     * @throws LedgerException.NoQuorum if it lacks the key and cannot tell whether there is one
+     * @throws LedgerException.NoQuorum if the key is missing locally and its existence cannot be determined
      */
     default Optional<byte[]> lookUp(String personId) {
         return find(personId);
     }
 
-    /** Whether this person's key existed and was erased. */
+    /** Returns whether the subject's key existed and was erased. */
     boolean erased(String personId);
 
     /**
@@ -58,17 +57,17 @@ public interface PersonKeys {
     }
 
     /**
-     * Erases these keys for ever, whether they exist or not: none of these persons gets a key again. Repeating it does
-     * no harm and asks the members again.
+     * Erases the keys permanently, whether or not they exist: these subjects never get a key again. Idempotent; each
+     * call queries the members again.
      */
     Purge eraseAll(Collection<String> personIds);
 
     /**
-     * Which members of the group have destroyed an erased key.
+     * The progress of an erasure across the group.
      *
-     * @param purged those of which no file holds the key any more, in the group's order
-     * @param pending those that may still hold a copy, because they are away or slow: each purges it when it catches
-     *     up. Folders that were moved away and backups are the operator's to destroy.
+     * @param purged members with no remaining copy in any file, in group order
+     * @param pending offline or slow members that may still hold a copy; each purges it on catching up. The operator
+     *     must destroy moved directories and backups.
      */
     record Purge(List<String> purged, List<String> pending) {
 

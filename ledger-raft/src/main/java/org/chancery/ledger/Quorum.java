@@ -5,14 +5,14 @@ import java.util.SortedMap;
 import org.chancery.ledger.raft.LocalGroup;
 
 /**
- * A Raft group whose voters all run in this process, each with its own folder: a real quorum protocol on one machine.
- * It survives a crash of the process at any moment, not the loss of the disk.
+ * A running ledger node. Outside a cluster, all voters of the Raft group run in this process, each with its own
+ * directory. Such a group survives a process crash at any moment, but not the loss of the disk.
  *
- * <p>{@code voter-1} is the engine's: it leads whenever it can. The others keep the log. All listen on the loopback
- * interface only. Two stopped voters of three leave no quorum; started again, the group goes on without a restart of
- * the process.
+ * <p>In that mode {@code voter-1} serves the engine and leads whenever it can; the others only replicate the log. All
+ * listen on the loopback interface only. Stopping two of three voters loses the quorum; starting them again restores it
+ * without a process restart.
  *
- * <p>All methods may be called from any thread.
+ * <p>Thread-safe.
  */
 public final class Quorum implements AutoCloseable {
 
@@ -23,32 +23,31 @@ public final class Quorum implements AutoCloseable {
     }
 
     /**
-     * Starts the voters, making their folders and keys the first time, and waits up to thirty seconds
-     * until {@code voter-1} can append.
+     * Starts the voters, creating their directories and keys on first use, and waits up to 30 seconds until
+     * {@code voter-1} can append.
      *
-     * @throws LedgerException.DamagedStore if {@code voter-1}'s store, or those of a majority, are damaged; another
-     *     damaged voter only stays out of the group ({@link LedgerStatus.Peer#trouble})
-     * @throws LedgerException.Unavailable if a configured port is taken, a folder cannot be used, or another process
-     *     uses it
+     * @throws LedgerException.DamagedStore if the store of {@code voter-1} or of a majority is damaged; any other
+     *     damaged voter just stays out of the group ({@link LedgerStatus.Peer#trouble})
+     * @throws LedgerException.Unavailable if a configured port is taken, or a directory is unusable or in use by
+     *     another process
      */
     public static Quorum start(QuorumConfig config) {
         return new Quorum(LocalGroup.start(config));
     }
 
-    /** Whether a voter of this folder ever kept anything: otherwise a start would begin a new log. */
+    /** Returns whether any voter in the directory has stored data. If not, starting creates a new log. */
     public static boolean hasBegun(QuorumConfig config) {
         return LocalGroup.hasBegun(config);
     }
 
     /**
-     * Renews the key under which the group seals private parts, after a voter's own key was lost or may be in other
-     * hands. A new generation is made and wrapped for every voter; what was sealed before is neither read nor written,
-     * and opens as before. The voters must not run. Repeating it makes one generation more.
+     * Rotates the group key that encrypts private parts, after a member key was lost or compromised. A new generation
+     * is wrapped for every voter; existing ciphertexts are untouched and remain readable. The voters must be stopped.
+     * Each call adds a generation.
      *
-     * @param lost voters whose own key is replaced first; what is sealed from now on, the old key does not open
+     * @param lost voters whose member key is replaced first; their old keys cannot decrypt new data
      * @return the new generation's name
-     * @throws LedgerException.Unavailable if there is no log, or no voter would be left with its key; nothing was
-     *     changed
+     * @throws LedgerException.Unavailable if there is no log, or no voter would keep its key; nothing was changed
      */
     public static String renewGroupKey(QuorumConfig config, Set<String> lost) {
         return LocalGroup.renewGroupKey(config, lost);
@@ -60,7 +59,7 @@ public final class Quorum implements AutoCloseable {
     }
 
     /**
-     * The ledger as one voter sees it; the same object for as long as this quorum lives.
+     * Returns one voter's view of the ledger; the same instance for the lifetime of this node.
      *
      * @param voter {@code voter-1}, {@code voter-2} …
      * @throws IllegalArgumentException if there is no such voter
@@ -69,32 +68,32 @@ public final class Quorum implements AutoCloseable {
         return group.ledger(voter);
     }
 
-    /** The keys of persons, in a second Raft group of the same voters. */
+    /** Returns the subject key store, a second Raft group with the same voters. */
     public PersonKeys personKeys() {
         return group.personKeys();
     }
 
-    /** Stops one voter; its {@link Ledger} answers {@link LedgerException.Unavailable} until it is started again. */
+    /** Stops one voter; its {@link Ledger} throws {@link LedgerException.Unavailable} until it is restarted. */
     public void stop(String voter) {
         group.stop(voter);
     }
 
     /**
-     * Starts a voter again; it catches up with the others by itself.
+     * Restarts a voter, which catches up automatically.
      *
-     * @throws LedgerException.DamagedStore if its store is damaged; once that is moved away, start it again and it
-     *     copies the log from its peers
+     * @throws LedgerException.DamagedStore if its store is damaged; move the store away and restart to copy the log
+     *     from its peers
      */
     public void start(String voter) {
         group.start(voter);
     }
 
     /**
-     * Reads every byte of every voter's store and checks it: rot in what nobody reads is found nowhere else. Takes as
-     * long as reading these files; the voters go on meanwhile.
+     * Reads and verifies every voter's entire store while the voters keep running. This is the only check that detects
+     * corruption in data that is otherwise never read.
      *
-     * @return the voters that are not sound or do not run, each with what was found of it: for damage a {@link
-     *     LedgerException.DamagedStore} that names file and offset
+     * @return the error for each damaged or stopped voter; for damage, a {@link LedgerException.DamagedStore} with file
+     *     and offset
      */
     public SortedMap<String, LedgerException> verifyStores() {
         return group.verifyStores();
@@ -105,7 +104,7 @@ public final class Quorum implements AutoCloseable {
         return group.verifierKey();
     }
 
-    /** Stops all voters cleanly; what was acknowledged stays. */
+    /** Stops all voters cleanly; acknowledged entries are preserved. */
     @Override
     public void close() {
         group.close();

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How the voters of one process are started.
+ * Configuration of the voters in one process.
  *
  * @param origin the log's name, first line of every checkpoint, e.g. {@code chancery.example/main}
- * @param data folder that holds one sub-folder per voter
- * @param ports one loopback port per voter; 0 lets the system choose one, which is then kept for later starts
- * @param appendTimeout how long an append may wait for its quorum before its outcome is called unknown
- * @param witnesses how many witnesses run in the process; each has its own folder and key
- * @param signing with what the log signs its checkpoints besides Ed25519
- * @param disk the disks that {@code data} lies on
+ * @param data directory with one subdirectory per voter
+ * @param ports one loopback port per voter; 0 picks a free port, which is reused on later starts
+ * @param appendTimeout time an append waits for a quorum before its outcome is reported as unknown
+ * @param witnesses number of in-process witnesses, each with its own directory and key
+ * @param signing checkpoint signing keys in addition to Ed25519
+ * @param disk free space on the disks that hold {@code data}
  */
 public record QuorumConfig(
         String origin,
@@ -26,28 +26,28 @@ public record QuorumConfig(
 
     private static final int USUAL_WITNESSES = 2;
 
-    /** On disks that nobody watches. */
+    /** Creates a configuration without disk space monitoring. */
     public QuorumConfig(
             String origin, Path data, List<Integer> ports, Duration appendTimeout, int witnesses, Signing signing) {
         this(origin, data, ports, appendTimeout, witnesses, signing, DiskSpace.unlimited());
     }
 
-    /** With Ed25519 alone. */
+    /** Creates a configuration that signs with Ed25519 only. */
     public QuorumConfig(String origin, Path data, List<Integer> ports, Duration appendTimeout, int witnesses) {
         this(origin, data, ports, appendTimeout, witnesses, Signing.PLAIN);
     }
 
-    /** With two witnesses. */
+    /** Creates a configuration with two witnesses. */
     public QuorumConfig(String origin, Path data, List<Integer> ports, Duration appendTimeout) {
         this(origin, data, ports, appendTimeout, USUAL_WITNESSES);
     }
 
-    /** The same voters, signing otherwise. */
+    /** Returns a copy with the given signing configuration. */
     public QuorumConfig signingWith(Signing other) {
         return new QuorumConfig(origin, data, ports, appendTimeout, witnesses, other, disk);
     }
 
-    /** The same voters, heeding what is left on these disks. */
+    /** Returns a copy that monitors the given disk space. */
     public QuorumConfig watching(DiskSpace disks) {
         return new QuorumConfig(origin, data, ports, appendTimeout, witnesses, signing, disks);
     }

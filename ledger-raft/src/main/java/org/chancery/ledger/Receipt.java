@@ -7,19 +7,18 @@ import org.chancery.ledger.verify.ReceiptText;
 import org.chancery.ledger.verify.SideReceiptText;
 
 /**
- * Proof for strangers that a record stands in the log: the record, what it commits to as far as it is shown, a C2SP
- * tlog-proof and the checkpoint it leads to.
+ * A publicly verifiable proof that a record is in the log: the record, its disclosed values, a C2SP tlog-proof and the
+ * checkpoint.
  *
  * @param index the record's leaf index
- * @param text the whole {@code .receipt} file, UTF-8; its format is described in {@code org.chancery.ledger.verify}
+ * @param text the whole {@code .receipt} file, UTF-8; the format is described in {@code org.chancery.ledger.verify}
  */
 public record Receipt(long index, String text) {
 
     /**
-     * The same receipt with the values its record commits to.
+     * Returns a copy that includes the record's committed values.
      *
-     * @param values all of them, in the order of the record's transitions and of the names in each: those that are not
-     *     to be shown without their salts
+     * @param values all values, ordered by transition and then by name; withheld values have no salt
      */
     public Receipt with(List<CommittedValue> values) {
         try {
@@ -32,7 +31,10 @@ public record Receipt(long index, String text) {
         }
     }
 
-    /** Of a {@linkplain SideLedgers#receipt side ledger's receipt}: the main ledger's entry that vouches for it. */
+    /**
+     * Returns the index of the main ledger entry that anchors this
+     * {@linkplain SideLedgers#receipt side ledger receipt}.
+     */
     public long anchor() {
         return ofSide().anchored().index();
     }

@@ -4,9 +4,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The renewal of a group's key stopped half-way. Nothing that is sealed is lost: the voters that kept their own keys open
- * it as before, and the same call may be repeated as it was; a generation that some voters have already the others get
- * then, or at the next start.
+ * A group key rotation was interrupted. No encrypted data is lost: voters that kept their member keys can still decrypt
+ * it, and the call can be repeated. A partly distributed generation reaches the other voters then, or at the next
+ * start.
  */
 public final class RenewalBrokenOff extends RuntimeException {
 
@@ -14,13 +14,13 @@ public final class RenewalBrokenOff extends RuntimeException {
 
     private final TreeSet<String> replaced;
 
-    /** @param replaced voters whose own key is another one already, or is made at the next start */
+    /** @param replaced voters whose member key has been replaced, or will be at the next start */
     public RenewalBrokenOff(Set<String> replaced, Throwable cause) {
         super(cause.getMessage() == null ? cause.toString() : cause.getMessage(), cause);
         this.replaced = new TreeSet<>(replaced);
     }
 
-    /** Voters whose own key is another one already, or is made at the next start. */
+    /** Returns the voters whose member key has been replaced, or will be at the next start. */
     public Set<String> replaced() {
         return Set.copyOf(replaced);
     }

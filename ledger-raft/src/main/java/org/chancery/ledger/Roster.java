@@ -5,14 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The list of a cluster's nodes, the same on all of them. It changes when the log says so: each member reads an order for
- * itself, and follows it only if two persons at two members signed it off. Who stands in no list is let in by nobody.
+ * The list of a cluster's nodes, identical on all of them and changed through the log. Each member validates a change
+ * independently and applies it only if two people approved it on two different members. Unlisted nodes cannot connect.
  *
- * <p>All methods may be called from any thread.
+ * <p>Thread-safe.
  */
 public interface Roster {
 
-    /** Type of the transition that members follow. */
+    /** Transition type of a membership change. */
     String ORDERED = "nodes-ordered";
 
     /**
@@ -21,22 +21,22 @@ public interface Roster {
      * @param id {@code voter-N}
      * @param address host and port of its Raft endpoint
      * @param fingerprint SHA-256 of its certificate, in hex
-     * @param votes whether it has caught up and counts
+     * @param votes whether it has caught up and counts towards the quorum
      */
     record Node(String id, String address, String fingerprint, boolean votes, NodeRole role) {
 
-        /** With the role of an engine, as each has at first. */
+        /** Creates a node with the default engine role. */
         public Node(String id, String address, String fingerprint, boolean votes) {
             this(id, address, fingerprint, votes, NodeRole.ENGINE);
         }
     }
 
     /**
-     * Why an order cannot be followed.
+     * The reason a change cannot be applied.
      *
-     * @param code {@code stale}, {@code unreadable}, {@code taken}, {@code unknown}, {@code moved}, {@code too-few}, {@code
-     *     no-engine}, {@code too-few-databases}, {@code no-quorum}, {@code same-person},
-     *     {@code same-member} or {@code not-signed}
+     * @param code {@code stale}, {@code unreadable}, {@code taken}, {@code unknown}, {@code moved}, {@code too-few},
+     *     {@code no-engine}, {@code too-few-databases}, {@code no-quorum}, {@code same-person}, {@code same-member} or
+     *     {@code not-signed}
      * @param details named values for the message
      */
     record Objection(String code, Map<String, String> details) {
@@ -45,31 +45,31 @@ public interface Roster {
         }
     }
 
-    /** How many orders have shaped the list. */
+    /** Returns the number of changes applied to the list. */
     long number();
 
     List<Node> nodes();
 
-    /** Whether the list has this node, and with the role {@link NodeRole#LOG_ONLY}. */
+    /** Returns whether the node is listed with the role {@link NodeRole#LOG_ONLY}. */
     default boolean isLogOnly(String id) {
         return nodes().stream().anyMatch(node -> node.id().equals(id) && node.role() == NodeRole.LOG_ONLY);
     }
 
-    /** Vouches that this person, signed in here, proposes the order. */
+    /** Attests that this person, signed in on this node, proposes the change. */
     Voucher propose(NodeOrder order, String personId);
 
-    /** Vouches that this person, signed in here, confirms what was proposed so. */
+    /** Attests that this person, signed in on this node, confirms the proposal. */
     Voucher confirm(NodeOrder order, Voucher proposed, String personId);
 
-    /** What speaks against the order now: above all, nodes that would be needed for a majority and do not answer. */
+    /** Validates the change against the current state, in particular that a majority would be reachable. */
     Optional<Objection> objection(NodeOrder order);
 
-    /** The same, also of those who signed it off. */
+    /** Validates the change and its two approvals. */
     Optional<Objection> objection(NodeOrder order, Voucher proposed, Voucher confirmed);
 
     /**
-     * What the transition {@link #ORDERED} has to say, so that all members follow it. If somebody is to be shut out, a new
-     * key of the group is among it, sealed for each node that stays.
+     * Returns the fields of the {@link #ORDERED} transition that makes all members apply the change. If a member is
+     * revoked, they include a new group key wrapped for each remaining node.
      */
     Map<String, Object> told(NodeOrder order, Voucher proposed, Voucher confirmed);
 }

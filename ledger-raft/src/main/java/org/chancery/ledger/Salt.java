@@ -5,7 +5,7 @@ public final class Salt extends Octets {
 
     public static final int LENGTH = 16;
 
-    /** @throws IllegalArgumentException if these are not 16 bytes */
+    /** @throws IllegalArgumentException if the length is not 16 bytes */
     public Salt(byte[] bytes) {
         super(bytes, LENGTH, "salt");
     }

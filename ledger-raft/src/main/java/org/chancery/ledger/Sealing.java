@@ -7,18 +7,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who has signed what about a case that has ended, and whether that makes it <em>sealed</em>: enough of the witnesses
- * that the sealing policy names state, over a tree that holds the case's last entry, that it followed its model or that
- * each of its deviations was recorded by two persons; and none of them that it deviated.
+ * The witness signatures on an ended case, and whether they make it <em>certified</em>. That requires enough witnesses
+ * of the certification policy to state, for a tree that includes the case's last entry, that it followed its model or
+ * that two people recorded each deviation. None of them may state that it deviated.
  *
- * @param needed how many must; 0 if there is no policy, and then nothing is ever sealed
- * @param signatures the newest certificate of each witness of the policy that speaks for the case's last entry
- * @param refused what witnesses of the policy have signed since, or have signed alone, and what does not count: it takes
- *     back what they signed before
- * @param missing names of those of the policy that have signed none
- * @param reasons of those of the policy, by name, whose answers do not count: why, one sentence in English
- * @param since when the last one needed signed; empty if the case is not sealed
- * @param trouble why the policy cannot be used, with what to do
+ * @param needed number of signatures required; 0 if there is no policy, in which case nothing is certified
+ * @param signatures each policy witness's latest certificate that covers the case's last entry
+ * @param refused later or sole certificates of policy witnesses that do not count; each retracts that witness's earlier
+ *     certificate
+ * @param missing names of the policy witnesses that have not signed
+ * @param reasons one English sentence per policy witness whose response does not count, by name
+ * @param since time of the last required signature; empty if the case is not certified
+ * @param trouble why the policy is unusable, with the remedy
  */
 public record Sealing(
         int needed,
@@ -29,18 +29,18 @@ public record Sealing(
         Optional<Instant> since,
         Optional<String> trouble) {
 
-    /** What a witness states of a case. */
+    /** A witness's verdict on a case. */
     public enum Verdict {
-        /** Every step is what the model allows, and all could be judged. */
+        /** Every step was checked and conforms to the model. */
         FOLLOWED,
-        /** It deviated, and two persons have recorded each deviation with its ground. */
+        /** The case deviated, and two people recorded each deviation with a reason. */
         RECORDED,
-        /** It deviated. */
+        /** The case deviated. */
         DEVIATED,
-        /** Public records do not suffice to judge it. */
+        /** The public records are insufficient to check the case. */
         NOT_JUDGED;
 
-        /** Whether it lets a case be sealed. */
+        /** Returns whether this verdict allows the case to be certified. */
         public boolean seals() {
             return this == FOLLOWED || this == RECORDED;
         }
@@ -50,8 +50,8 @@ public record Sealing(
      * One witness's certificate.
      *
      * @param witness its name in the policy
-     * @param at when it signed
-     * @param size of the tree that it speaks for
+     * @param at signing time
+     * @param size size of the tree it covers
      */
     public record Signature(String witness, Instant at, long size, Verdict verdict) {}
 
@@ -62,37 +62,37 @@ public record Sealing(
         reasons = Map.copyOf(reasons);
     }
 
-    /** Nobody is asked, so nothing is sealed. */
+    /** Returns the uncertified status used when there is no policy. */
     public static Sealing nobody() {
         return new Sealing(0, List.of(), List.of(), List.of(), Map.of(), Optional.empty(), Optional.empty());
     }
 
-    /** The policy cannot be used, so nothing is sealed. */
+    /** Returns the uncertified status used when the policy is invalid. */
     public static Sealing unusable(String trouble) {
         return new Sealing(0, List.of(), List.of(), List.of(), Map.of(), Optional.empty(), Optional.of(trouble));
     }
 
-    /** The same, with what is known of why somebody's answer does not count. */
+    /** Returns a copy with the reasons why witness responses do not count. */
     public Sealing because(Map<String, String> why) {
         return new Sealing(needed, signatures, refused, missing, why, since, trouble);
     }
 
-    /** The same, sealed at this time, or not. */
+    /** Returns a copy with the given certification time; empty means not certified. */
     public Sealing since(Optional<Instant> at) {
         return new Sealing(needed, signatures, refused, missing, reasons, at, trouble);
     }
 
-    /** What this witness has signed since what stands of it, and what does not count. */
+    /** Finds the rejected certificate that retracts this witness's earlier one. */
     public Optional<Signature> takenBackBy(String witness) {
         return refused.stream().filter(one -> one.witness().equals(witness)).findFirst();
     }
 
-    /** Whether this signature helps to seal the case. */
+    /** Returns whether the signature counts towards certification. */
     public boolean counts(Signature one) {
         return one.verdict().seals() && takenBackBy(one.witness()).isEmpty();
     }
 
-    /** Whether a witness of the policy states that the case deviated: then nothing that others state seals it. */
+    /** Returns whether any policy witness states that the case deviated, which vetoes certification. */
     public boolean isDisputed() {
         return Stream.concat(signatures.stream(), refused.stream())
                 .anyMatch(signature -> signature.verdict() == Verdict.DEVIATED);

@@ -6,72 +6,72 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The ledgers that a group keeps beside its main one, for what comes in great numbers. Each is a log of its own, with the
- * same members and the same keys, and the main one {@linkplain Anchor tells of it} again and again. Which there are, the
- * main one says too: every member follows its entries by itself, so one is added while all go on.
+ * Provides a group's side ledgers, which hold high-volume data. Each is a separate log with the same members and keys,
+ * periodically {@linkplain Anchor anchored} in the main ledger. The main ledger also records which side ledgers exist,
+ * so one can be added without downtime.
  *
- * <p>The public part of an entry is one line of text that anybody may read, so it names no person; what does is sealed under
- * {@link Ledger#cipher} and goes into the private part. Entries are appended on the node that leads.
+ * <p>An entry's public part is one line of public text. Personal data must be encrypted with {@link Ledger#cipher} and
+ * put in the private part. Entries are appended on the leader.
  *
- * <p>All methods may be called from any thread.
+ * <p>Thread-safe.
  */
 public interface SideLedgers {
 
-    /** Type of the transition with which a side ledger begins. */
+    /** Type of the transition that creates a side ledger. */
     String ADDED = "ledger-added";
 
-    /** Member of that transition: {@code true} if the ledger is a shard's, otherwise absent. */
+    /** Field of that transition: {@code true} for a shard ledger, otherwise absent. */
     String SHARD = "shard";
 
-    /** How a side ledger may be called, e.g. {@code readings}. */
+    /** Pattern of valid side ledger names, e.g. {@code readings}. */
     String NAME = "[a-z][a-z0-9-]{0,30}";
 
     /**
-     * What is known of one.
+     * The status of a side ledger.
      *
-     * @param log its name as a log, first line of its checkpoints
-     * @param keys under which its checkpoints are signed, verifier keys (C2SP signed-note): the main ledger's, by another name
-     * @param anchor the newest one that agrees with this member's own copy
-     * @param trouble what was wrong with one that does not, if any was read since this member started
-     * @param shard whether it holds cases, see {@link #toldOfShard}
+     * @param log its origin, the first line of its checkpoints
+     * @param keys verifier keys (C2SP signed-note) for its checkpoints: the main ledger's keys under another name
+     * @param anchor the latest anchor that matches this member's copy
+     * @param trouble description of a mismatching anchor, if one was read since this member started
+     * @param shard whether it holds cases; see {@link #toldOfShard}
      */
     record Standing(String log, List<String> keys, Optional<Anchor> anchor, Optional<String> trouble, boolean shard) {}
 
-    /** Those that this member keeps, by name. */
+    /** Returns this member's side ledgers by name. */
     SortedMap<String, Standing> all();
 
-    /** One of them, the same object each time; empty as long as this member has not read of it. */
+    /** Returns a side ledger, always the same instance; empty until this member has read its creation record. */
     Optional<Ledger> ledger(String name);
 
     /**
-     * What the transition {@link #ADDED} has to say, so that all members begin this one.
+     * Returns the fields of the {@link #ADDED} transition that makes all members create this side ledger.
      *
-     * @throws IllegalArgumentException if it cannot be called so
-     * @throws LedgerException.NoQuorum if fewer than a majority could begin it now, during an upgrade for instance
+     * @throws IllegalArgumentException if the name is invalid
+     * @throws LedgerException.NoQuorum if no majority can create it now, for example during an upgrade
      */
     Map<String, Object> told(String name);
 
     /**
-     * As {@link #told}, of a shard's ledger: one that holds cases. It has a leader and {@linkplain Ledger#members members}
-     * of its own, and witnesses cosign and judge it as they do the main one.
+     * Like {@link #told}, for a shard ledger, which holds cases. It has its own leader and
+     * {@linkplain Ledger#members messaging}, and witnesses cosign and check it like the main ledger.
      *
-     * @throws LedgerException.NoQuorum unless every member could begin it now
+     * @throws LedgerException.NoQuorum unless every member can create it now
      */
     Map<String, Object> toldOfShard(String name);
 
-    /** What the main ledger does not tell yet, of those that have gone on. Whoever may write there records it. */
+    /** Returns new anchors for the side ledgers that have grown, for the main ledger's writer to record. */
     List<Anchor> due();
 
     /**
-     * Proof that a record stands in a side ledger, up to a checkpoint of the main one; its format is described in {@code
-     * org.chancery.ledger.verify}.
+     * Returns a proof of a side ledger record up to a main checkpoint. The format is described in
+     * {@code org.chancery.ledger.verify}.
      *
-     * @return empty as long as the main ledger does not tell of it, usually for less than a minute
-     * @throws IllegalArgumentException if this member knows of no such ledger or entry
+     * @return empty until the record is anchored, usually within a minute
+     * @throws IllegalArgumentException if this member has no such ledger or entry
      */
     Optional<Receipt> receipt(String name, long index);
 
-    /** There are none. */
+    /** Returns an instance without side ledgers. */
     static SideLedgers none() {
         return NoSideLedgers.INSTANCE;
     }

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * With what a log signs its checkpoints, and so its receipts, besides Ed25519, which it always does.
+ * The keys that sign a log's checkpoints, and thus its receipts, in addition to the mandatory Ed25519 key.
  *
- * @param further algorithms of further keys, which lie in files beside the first one; each adds a line
- * @param token where a P-256 key lies that never leaves its token; it takes the place of one in a file
+ * @param further algorithms of additional keys, stored in files next to the primary key; each adds a signature line
+ * @param token location of a non-exportable P-256 key, used instead of a P-256 key file
  */
 public record Signing(Set<Algorithm> further, Optional<Token> token) {
 
-    /** With Ed25519 alone. */
+    /** Signs with Ed25519 only. */
     public static final Signing PLAIN = new Signing(Set.of(), Optional.empty());
 
-    /** What a log may sign with besides Ed25519. */
+    /** Algorithms available in addition to Ed25519. */
     public enum Algorithm {
         /** ECDSA on P-256 with SHA-256. */
         P256,
@@ -24,16 +24,16 @@ public record Signing(Set<Algorithm> further, Optional<Token> token) {
     }
 
     /**
-     * A key in a token.
+     * A key in a hardware token.
      *
-     * @param library the token maker's PKCS#11 library
-     * @param slot number of the token's slot
-     * @param key label of the key and of its certificate
-     * @param pinFile file whose first line is the user PIN; its owner alone may read it
+     * @param library the vendor's PKCS#11 library
+     * @param slot the token's slot number
+     * @param key label of the key and its certificate
+     * @param pinFile owner-only file whose first line is the user PIN
      */
     public record Token(Path library, long slot, String key, Path pinFile) {
 
-        /** The key of another label in the same token. */
+        /** Returns the key with the given label in the same token. */
         public Token labelled(String label) {
             return new Token(library, slot, label, pinFile);
         }

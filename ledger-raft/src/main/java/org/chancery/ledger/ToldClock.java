@@ -17,42 +17,48 @@ import java.util.stream.Collectors;
 import org.chancery.ledger.ToldDays.Period;
 
 /**
- * Follows the legal clock of one case through the transitions of its public records, and counts its dates again (ADR
- * 0033). Witnesses and the verifier use it; the engine does not. Not for several threads.
+ * Replays one case's legal clock from its public transitions and recomputes the due dates (ADR 0033). Used by witnesses
+ * and the verifier, not by the engine. Not thread-safe.
  */
 public final class ToldClock {
 
-    /** No transaction lasts longer, and clocks of a group's members differ by less. */
+    /** Upper bound on transaction duration and on clock skew between members. */
     private static final Duration LEEWAY = Duration.ofMinutes(10);
 
     private static final int MOST_GROUNDS = 32;
 
-    /** @param until when it ended, or has to */
+    /** @param until the actual or latest permitted end */
     public record Pause(String ground, Instant from, Instant until) {}
 
-    /** The ends of the two limits. */
+    /** The due dates of the two time limits. */
     public record Dates(Instant promised, Instant statutory) {}
 
-    /** What does not follow. */
+    /** The kinds of violation. */
     public enum Fault {
-        /** A date is not the one that limits, pauses and calendar give: {@code told}, {@code expected}. */
+        /**
+         * A date differs from the one computed from limits, pauses and calendar. Details: {@code told},
+         * {@code expected}.
+         */
         DATE,
-        /** On a {@code ground} that is not listed or was used, while paused, or when the statutory limit was over. */
+        /**
+         * A pause for an unlisted or already used reason ({@code ground}), while paused, or after the statutory due
+         * date.
+         */
         PAUSE,
-        /** Not allowed, a second one, or when the statutory limit was over. */
+        /** An extension that is not allowed, repeated, or after the statutory due date. */
         EXTENSION,
-        /** A beginning or an end is {@code told} that gains time against its record's, {@code at}. */
+        /** A stated start or end ({@code told}) gains time compared with the record's timestamp ({@code at}). */
         TIME,
-        /** A second one, or of a limit that was not over. */
+        /** An escalation that is repeated, or before the due date. */
         ESCALATION,
-        /** It cannot be read, fits nothing before it, or changes a clock without telling its dates. */
+        /** The transition is malformed, out of sequence, or changes the clock without stating its due dates. */
         INCOMPLETE
     }
 
-    /** @param details as its fault names them */
+    /** @param details the values listed for the violation type */
     public record Objection(Fault fault, Map<String, String> details) {}
 
-    /** What the start of a clock tells. */
+    /** The parameters recorded when a clock starts. */
     private record Terms(
             Instant from,
             ZoneId zone,
@@ -73,7 +79,7 @@ public final class ToldClock {
     private boolean extended;
     private boolean datesOwed;
 
-    /** Whether transitions of this type are about the clock. */
+    /** Returns whether transitions of this type affect the clock. */
     public static boolean concerns(String type) {
         return switch (type) {
             case "clock-started",
@@ -88,11 +94,11 @@ public final class ToldClock {
     }
 
     /**
-     * Takes the case's next transition that {@linkplain #concerns concerns} the clock. Dates of a case that has no clock
-     * follow from nothing, and are passed over.
+     * Applies the case's next {@linkplain #concerns clock transition}. Due dates of a case without a clock cannot be
+     * checked and are ignored.
      *
-     * @param recorded its record's time
-     * @return what is to be said against it
+     * @param recorded the record's timestamp
+     * @return the violations found
      */
     public List<Objection> told(Map<String, Object> transition, Instant recorded) {
         objections.clear();
@@ -111,24 +117,24 @@ public final class ToldClock {
         return List.copyOf(objections);
     }
 
-    /** The record is over: what changed the clock must have told its dates. */
+    /** Ends the current record, checking that any clock change was followed by its due dates. */
     public Optional<Objection> endOfRecord() {
         boolean owed = datesOwed;
         datesOwed = false;
         return owed ? Optional.of(new Objection(Fault.INCOMPLETE, Map.of())) : Optional.empty();
     }
 
-    /** As they were counted here, not as they were told; empty if the case has no clock. */
+    /** Returns the recomputed due dates, not the recorded ones; empty if the case has no clock. */
     public Optional<Dates> dates() {
         return dates;
     }
 
-    /** Since it was last started, oldest first. */
+    /** Returns the pauses since the clock was last started, oldest first. */
     public List<Pause> pauses() {
         return List.copyOf(pauses);
     }
 
-    /** The department that answers for it; empty if the case has no clock. */
+    /** Returns the responsible department; empty if the case has no clock. */
     public Optional<String> office() {
         return terms.map(Terms::office);
     }

@@ -11,17 +11,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Counts days by the calendar that a record tells, with nothing of the code that made the record.
+ * Counts days using the calendar stated in a record, independently of the code that wrote it.
  *
- * @param off days from Monday to Friday on which nobody works
+ * @param off non-working days from Monday to Friday
  * @param work Saturdays and Sundays that are working days
  */
 record ToldDays(ZoneId zone, LocalTime closing, Set<LocalDate> off, Set<LocalDate> work) {
 
-    /** Whatever a record says, nobody counts further. */
+    /** Upper bound on the days examined, regardless of the record. */
     private static final int MOST = 15_000;
 
-    /** A period as records write it: {@code 3 WORKING}, {@code 15 CALENDAR}, {@code 15 ROLLED}. */
+    /** A period in record format: {@code 3 WORKING}, {@code 15 CALENDAR}, {@code 15 ROLLED}. */
     record Period(int days, String kind) {
 
         static Period of(String text) {
@@ -33,7 +33,7 @@ record ToldDays(ZoneId zone, LocalTime closing, Set<LocalDate> off, Set<LocalDat
         }
     }
 
-    /** @throws DateTimeException if it does not end */
+    /** @throws DateTimeException if the period does not end within the days examined */
     Instant end(Instant from, Period period, List<ToldClock.Pause> pauses) {
         LocalDate last = running(LocalDate.ofInstant(from, zone).plusDays(1), pauses)
                 .filter(day -> !period.kind().equals("WORKING") || isWorked(day))
@@ -46,7 +46,7 @@ record ToldDays(ZoneId zone, LocalTime closing, Set<LocalDate> off, Set<LocalDat
                 .orElseThrow(() -> new DateTimeException("the period does not end")));
     }
 
-    /** The days, from this one on, at whose closing time the clock runs. */
+    /** Returns the days from {@code first} on which the clock is running at closing time. */
     private Stream<LocalDate> running(LocalDate first, List<ToldClock.Pause> pauses) {
         return Stream.iterate(first, day -> day.plusDays(1))
                 .limit(MOST)

@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.witness.WitnessCommand;
 
-/** {@code ./chancery witness}: a witness in a process of its own. */
+/** Entry point of {@code ./chancery witness}, which runs a standalone witness. */
 public final class WitnessProcess {
 
     private WitnessProcess() {}
 
     /**
-     * Runs until it is told to end, or once if the arguments say so.
+     * Runs until stopped, or once if the arguments request it.
      *
-     * @param arguments as {@code ./chancery witness} takes them
-     * @param judges for its second opinion on the log that it follows
-     * @return the exit code of the process
+     * @param arguments the arguments of {@code ./chancery witness}
+     * @param judges creates conformance checkers for the followed log
+     * @return the process exit code
      */
     public static int run(List<String> arguments, Judges judges) {
         return WitnessCommand.start(arguments, Optional.of(judges));

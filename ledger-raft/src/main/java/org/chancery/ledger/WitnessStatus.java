@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What is known here of one witness.
+ * This node's view of one witness.
  *
  * @param name as in its cosignatures
- * @param verifierKey its C2SP verifier key; empty if it could not be opened
- * @param head what it cosigned last of this log; size 0 if nothing
- * @param at when it last cosigned
- * @param splitViews how often it caught the log signing two roots for one size; anything but 0 is proof of a lie
- * @param trouble why its last cosignature could not be had, with what to do
- * @param silence why it has not stated what is lawful up to what it cosigned; empty if it has, is about to, or has no
- *     judge
+ * @param verifierKey its C2SP verifier key; empty if the key could not be opened
+ * @param head the last tree head it cosigned for this log; size 0 if none
+ * @param at time of its last cosignature
+ * @param splitViews number of times it saw the log sign two roots for one size; any is proof of misbehaviour
+ * @param trouble why the last cosigning attempt failed, with the remedy
+ * @param silence why its conformance statement lags behind its cosignature; empty if it is current, catching up, or has
+ *     no checker
  */
 public record WitnessStatus(
         String name,

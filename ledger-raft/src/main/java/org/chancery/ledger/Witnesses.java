@@ -6,54 +6,53 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The witnesses that this node asks for cosignatures (C2SP tlog-cosignature). They are asked after the fact, never
- * before an append returns: a witness that is slow or gone delays no case. May be used by any thread.
+ * The witnesses from which this node requests cosignatures (C2SP tlog-cosignature). Requests are asynchronous to
+ * appends, so a slow or unavailable witness never delays a case. Thread-safe.
  */
 public interface Witnesses {
 
     /**
-     * The newest checkpoint that witnesses have cosigned. Its note carries the log's own line first and then a line of
-     * each witness that answered; how many are enough is for whoever reads it to say.
+     * Returns the latest cosigned checkpoint. Its note has the log's signature first, then one per responding witness;
+     * the verifier decides how many suffice.
      *
-     * @param size how many leaves it must have at least
-     * @param patience how long to wait for it; zero answers at once
-     * @return empty if there is none in time
+     * @param size minimum tree size
+     * @param patience maximum wait; zero returns immediately
+     * @return empty on timeout
      */
     Optional<Checkpoint> cosigned(long size, Duration patience);
 
-    /** What is known of each. */
+    /** Returns the status of each witness. */
     List<WitnessStatus> status();
 
     /**
-     * Gives each witness of this process a judge; from then on it judges every entry that it has cosigned, from the
-     * first one on, and signs what it found. To be called once.
+     * Starts conformance checking on the in-process witnesses: each checks every entry it has cosigned, from index 0,
+     * and signs its findings. Call once.
      *
-     * @param judges makes a new judge for each, and for each time that all entries are judged anew
+     * @param judges creates a checker per witness and per full replay
      */
     void judge(Supplier<Judge> judges);
 
     /**
-     * The newest statement of each witness that has made one: those of this process, and those that others run whose
-     * statement was fetched and found to be signed with the key that is trusted for it, with its list, about this log's
-     * own history.
+     * Returns each witness's latest statement. Those of external witnesses are included only if they are signed with
+     * the trusted key, come with their findings and match this log's history.
      */
     List<Lawfulness> lawfulness();
 
     /**
-     * Who has signed what about a case that has ended.
+     * Returns the certification status of an ended case.
      *
      * @param caseName its pseudonym
-     * @param lastLeaf index of its last entry: certificates that do not cover it do not count
+     * @param lastLeaf index of its last entry; certificates that do not cover it are not counted
      */
     Sealing sealing(String caseName, long lastLeaf);
 
     /**
-     * The certificates of a case as a file that anybody can check offline ({@code chancery verify}): those that
-     * {@link #sealing} counts; empty if there is none.
+     * Returns the certificates that {@link #sealing} counts, as a file for offline verification
+     * ({@code chancery verify}); empty if there are none.
      */
     Optional<String> certificates(String caseName, long lastLeaf);
 
-    /** Nobody. */
+    /** Returns an instance without witnesses. */
     static Witnesses none() {
         return new Witnesses() {
             @Override
@@ -68,7 +67,7 @@ public interface Witnesses {
 
             @Override
             public void judge(Supplier<Judge> judges) {
-                // there is nobody to give one to
+                // no witnesses
             }
 
             @Override

@@ -4,34 +4,34 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A sentence about a case whose terms stand in it as records have them. Whoever shows it to people says names instead,
- * as far as it knows them; it must treat every value as plain text, since records are written by others.
+ * A message about a case, made of literal text and typed terms with raw record values. A renderer replaces terms with
+ * display names where known. Records are untrusted, so every value must be treated as plain text.
  */
 public record Wording(List<Part> parts) {
 
-    /** What a sentence is made of. */
+    /** A part of a message. */
     public sealed interface Part {}
 
-    /** Words of the sentence itself. */
+    /** Literal text. */
     public record Text(String text) implements Part {}
 
     /**
-     * Something that has, or may have, a name.
+     * A value that may have a display name.
      *
-     * @param value as the record has it: of several, with a comma and a space between
-     * @param organisation of a person, the code of the organisation they acted for; empty if that is not known
+     * @param value as in the record; multiple values are separated by a comma and a space
+     * @param organisation for a person, the code of the organisation they acted for; empty if unknown
      */
     public record Term(Kind kind, String value, String organisation) implements Part {
 
-        /** Each of them. */
+        /** Returns the individual values. */
         public List<String> each() {
             return kind.several ? List.of(value.split(", ")) : List.of(value);
         }
     }
 
-    /** What a term names. */
+    /** The type of a term. */
     public enum Kind {
-        /** An amount, a text, a hash: it has no other name. */
+        /** An amount, text or hash, which has no display name. */
         VALUE(false),
         /** Elements of the model, sequence flows included, by their ids. */
         ELEMENT(true),
@@ -39,17 +39,17 @@ public record Wording(List<Part> parts) {
         FACT(true),
         /** Organisations, or candidate groups, by their codes. */
         ORG(true),
-        /** Key of a person within this case: to be told as somebody of their organisation, never by a name. */
+        /** A person's key within this case; displayed as a member of their organisation, never by name. */
         PERSON(false),
         /** A process by its key. */
         PROCESS(false),
         /** Rows of a decision table by their ids. */
         RULE(true),
-        /** A moment, UTC, ISO 8601. */
+        /** A UTC timestamp in ISO 8601. */
         TIME(false),
-        /** In which role somebody acted, as records call it. */
+        /** An actor's role, as named in records. */
         ROLE(false),
-        /** Somebody as the code of their organisation, a space, and the role in which they acted. */
+        /** An actor, as organisation code, a space and role. */
         OFFICER(false),
         /** The code of another finding, see {@link FindingWords#title}. */
         FINDING(false);
@@ -65,7 +65,7 @@ public record Wording(List<Part> parts) {
         parts = List.copyOf(parts);
     }
 
-    /** The sentence with every term as the record has it. */
+    /** Returns the message with raw record values. */
     public String plain() {
         return parts.stream()
                 .map(part -> switch (part) {

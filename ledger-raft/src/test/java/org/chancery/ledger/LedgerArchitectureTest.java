@@ -9,7 +9,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** Who may import whom inside the ledger. */
+/** Package dependency rules for the ledger module. */
 @AnalyzeClasses(packages = "org.chancery.ledger", importOptions = ImportOption.DoNotIncludeTests.class)
 class LedgerArchitectureTest {
 

@@ -19,7 +19,7 @@ public abstract class LedgerContractTest {
 
     private static final int PAGE_SIZE = 1_000;
 
-    /** The ledger under test: writable, the same throughout a test, and used by nobody else. */
+    /** Returns the ledger under test: writable, the same throughout a test, and not used concurrently. */
     protected abstract Ledger ledger();
 
     @Test

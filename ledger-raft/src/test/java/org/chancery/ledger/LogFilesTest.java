@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which paths name something, and what one gets there. */
+/** Tests which URL paths resolve to a log resource, and the content returned. */
 class LogFilesTest {
 
     private static final int LEAVES = 600;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log of three voters changes its key, loses it, and finds that it was stolen. */
+/** Tests rotation, loss and compromise of the signing key on a log with three voters. */
 @Tag(Suite.CLUSTER)
 class LogKeysIT {
 
@@ -49,11 +49,11 @@ class LogKeysIT {
 
     private static final Signing WITH_P256 = new Signing(Set.of(Signing.Algorithm.P256), Optional.empty());
 
-    /** A log of one entry with a line of P-256 besides, which each test gets a copy of. */
+    /** Template that tests copy: a log with one entry and an additional P-256 signature. */
     @TempDir
     private static Path begun;
 
-    /** A copy of it, whose Ed25519 key was changed. */
+    /** A copy of the template after rotation of its Ed25519 key. */
     @TempDir
     private static Path rotated;
 
@@ -87,7 +87,7 @@ class LogKeysIT {
                 CLOCK);
     }
 
-    /** The files of a log whose voters do not run. */
+    /** Copies the files of a stopped log. */
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(each -> !each.equals(from)).toList()) {
@@ -193,7 +193,7 @@ class LogKeysIT {
         }
     }
 
-    /** The rotation's entry is in the log, no receipt of it in log.keys, and its key in the backup that is stolen. */
+    /** The rotation entry is in the log, but log.keys lacks its receipt, and its key is in the stolen backup. */
     @Test
     void aTheftEndsTheKeyOfARotationThatFailedAndIsRecordedOnce() throws IOException, MalformedTextException {
         copy(begun, data);
@@ -239,7 +239,7 @@ class LogKeysIT {
         assertThat(verdict(oldReceipt, trust)).isInstanceOf(Verdict.KeyEnded.class);
     }
 
-    /** As a crash leaves it once the next key is in its place and before an entry tells of it. */
+    /** Simulates a crash after the next key is installed but before the rotation entry is appended. */
     private void signsNothingHalfWay(String present) throws IOException {
         Path next = data.resolve("log.next");
         Path current = data.resolve("log.current");
@@ -260,7 +260,7 @@ class LogKeysIT {
         Files.delete(next);
     }
 
-    /** As a crash leaves it: the new key was named, or signs already, and the entries are not all there. */
+    /** Simulates a crash that leaves the new key named or already active, with some entries missing. */
     @Test
     void whatWasBrokenOffIsBroughtToItsEnd() throws IOException, MalformedTextException {
         copy(rotated, data);
@@ -280,7 +280,7 @@ class LogKeysIT {
                 .containsExactly(firstKey, change.key(), other.key());
     }
 
-    /** By whoever demands the line, before and after: through the history, and not without. */
+    /** A verifier that requires P-256 accepts both old and new receipts only if it has the key history. */
     @Test
     void aFurtherLineChangesItsKeyAndIsDemandedAllTheSame() throws IOException, MalformedTextException {
         copy(begun, data);
@@ -305,7 +305,7 @@ class LogKeysIT {
             assertThat(verdict(known.equals(first) ? fresh : oldReceipt, trust)).isInstanceOf(Verdict.NotSigned.class);
             assertThat(verdict(oldReceipt, trust.inTheLightOf(history()))).isInstanceOf(Verdict.Valid.class);
             assertThat(verdict(fresh, trust.inTheLightOf(history()))).isInstanceOf(Verdict.Valid.class);
-            // the line alone
+            // trusting only the P-256 key
             assertThat(verdict(fresh, Trust.in(List.of(key(known))).inTheLightOf(history())))
                     .isInstanceOf(Verdict.Valid.class);
         }
@@ -322,7 +322,7 @@ class LogKeysIT {
                 .hasMessageContaining("chancery keys lost --line p-256");
         LogKeys.Change third = LogKeys.change(both, line, new LogKeys.Reason.Lost(), List.of(clerk), CLOCK);
         String last = history().receipts().getLast();
-        // Ed25519 alone cannot bring in a key for whoever demands that line
+        // Ed25519 alone cannot introduce a key to a verifier that requires P-256
         assertThat(verdict(last, demandingP256(firstKey, change.key()).inTheLightOf(history())))
                 .isInstanceOf(Verdict.NotSigned.class);
         for (String receipt : List.of(oldReceipt, fresh, last)) {
@@ -331,7 +331,7 @@ class LogKeysIT {
         }
     }
 
-    /** Neither comes nor goes by a setting alone: whoever demands it has to be told. */
+    /** Configuration alone cannot add or remove an algorithm: verifiers that require it need a log entry. */
     @Test
     void aLineBeginsAndEndsByAnEntry() throws IOException, MalformedTextException {
         copy(begun, data);

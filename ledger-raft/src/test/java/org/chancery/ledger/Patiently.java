@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** What tests do with voters on a machine that may be busy with something else. */
+/** Retries and waits for tests that run voters on a machine that may be under load. */
 final class Patiently {
 
     private static final Duration AT_MOST = Duration.ofSeconds(60);
@@ -16,7 +16,7 @@ final class Patiently {
 
     private Patiently() {}
 
-    /** Asked for again as long as the group says that it cannot just now; it makes one leaf. */
+    /** Appends the entry, retrying on transient failures. Creates exactly one leaf. */
     static Committed append(Ledger ledger, Entry entry) {
         return untilTaken(() -> ledger.append(entry, ledger.writableTerm().orElse(0L)));
     }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.FAULTS)
 class QuorumIT {
 
-    /** So many leaves that some have left the journal for their tiles. */
+    /** Enough leaves that some have moved from the journal to tile files. */
     private static final int SEALED = 2_100;
 
     @TempDir
@@ -47,7 +47,7 @@ class QuorumIT {
         }
     }
 
-    /** A start looks at sizes only: a year of records is not read each time. */
+    /** Startup checks only file sizes, to avoid reading a year of records each time. */
     @Test
     void rotThatNoStartNoticesIsFoundByReadingTheStoresWhole() throws Exception {
         try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("chancery.test/main", data))) {

@@ -11,7 +11,10 @@ import org.chancery.ledger.ToldClock.Objection;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What an office might record to gain time. Days are of November 2026: the 2nd is a Monday; it closes at 10:00 UTC. */
+/**
+ * Tests records with which an office might try to gain time. Dates are in November 2026, where the 2nd is a Monday. The
+ * office closes at 10:00 UTC.
+ */
 class ToldClockTest {
 
     private final ToldClock clock = new ToldClock();

@@ -7,9 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Ports that stay free until a test's node listens there, and while it is stopped. They lie below those that the system
- * gives to connections and to whoever asks for any. Each process has blocks of its own: it holds the first port of each
- * for as long as it lives.
+ * Allocates ports that stay free until a test node binds them, and while it is stopped. They are below the ephemeral
+ * port range. Each process reserves its own blocks by holding the first port of each until it exits.
  */
 public final class TrialPorts {
 
@@ -17,14 +16,14 @@ public final class TrialPorts {
     private static final int END = 18_000;
     private static final int BLOCK = 100;
 
-    /** A socket that nobody refers to would be closed. */
+    /** Prevents the sockets from being closed by garbage collection. */
     private static final List<ServerSocket> HELD = new ArrayList<>();
 
     private static int next = FIRST;
 
     private TrialPorts() {}
 
-    /** On loopback; never the same one twice. */
+    /** Returns a free loopback port, never the same one twice. */
     public static synchronized int next() {
         while (next < END) {
             int port = next++;

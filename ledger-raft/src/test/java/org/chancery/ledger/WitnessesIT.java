@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The two witnesses that start with the voters of a process. */
+/** Tests the two local witnesses that start in the same process as the voters. */
 @Tag(Suite.CLUSTER)
 class WitnessesIT {
 
@@ -86,7 +86,7 @@ class WitnessesIT {
         }
     }
 
-    /** One that takes long is left out of a round and asked again. */
+    /** Must be polled, because a slow witness is skipped in one round and retried in the next. */
     private boolean bothSigned(Ledger ledger, int size) {
         try {
             Checkpoint cosigned = ledger.witnesses().cosigned(size, PATIENCE).orElseThrow();
@@ -115,7 +115,7 @@ class WitnessesIT {
         }
     }
 
-    /** All voters were put back from an old backup, or a liar began anew: the witnesses remember. */
+    /** Witnesses detect a log that was restored from an old backup on all voters, or maliciously reset. */
     @Test
     void aLogThatForgotEntriesIsNotCosignedAnyMore() throws Exception {
         try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine(ORIGIN, data))) {

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** What the disk makes of an fsync: nothing that is durable can be faster, alone. */
+/** Measures fsync latency, the lower bound for a single durable write. */
 final class Fsync {
 
     private static final int TIMES = 201;

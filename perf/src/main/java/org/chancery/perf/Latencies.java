@@ -2,7 +2,7 @@ package org.chancery.perf;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/** Counts times in buckets, each an eighth of a power of two wide: a percentile is known within a twelfth. */
+/** A latency histogram with eight buckets per power of two. Percentiles are accurate to about an eighth. */
 public final class Latencies {
 
     private static final int PER_POWER = 8;
@@ -25,7 +25,7 @@ public final class Latencies {
         return count;
     }
 
-    /** In milliseconds, the upper end of its bucket; 0 if nothing was counted. */
+    /** Returns the upper bound of the percentile's bucket in milliseconds, or 0 if the histogram is empty. */
     public double percentile(double share) {
         long wanted = Math.max(1, (long) Math.ceil(share * count()));
         long seen = 0;

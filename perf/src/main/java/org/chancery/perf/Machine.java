@@ -7,12 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** On what something is measured: figures of a busy machine, or of another disk, say little without it. */
+/** Describes the benchmark machine, since results depend on its load and disk. */
 public final class Machine {
 
     private Machine() {}
 
-    /** One line. @param folder where the data are to lie; its disk is tried */
+    /**
+     * Returns a one-line description.
+     *
+     * @param folder the data directory, whose disk is probed
+     */
     public static String told(Path folder) throws IOException {
         FileStore disk = Files.getFileStore(folder);
         return String.format(

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The numbers that a bench is called with. */
+/** Parses the numeric arguments of a benchmark. */
 public final class Sizes {
 
     private Sizes() {}
 
-    /** Those that were given, then the usual ones. Ends the process with status 2 if they will not do. */
+    /** Returns the given arguments, padded with defaults. Exits with status 2 if they are invalid. */
     public static List<Integer> of(String usage, String[] arguments, int... usual) {
         if (arguments.length > usual.length
                 || !Stream.of(arguments).allMatch(number -> number.matches("[1-9]\\d{0,6}"))) {

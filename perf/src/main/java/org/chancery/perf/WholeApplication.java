@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** The whole application within a bench's process. By its name: nothing is built against the console. */
+/** Runs the whole application inside the benchmark process. Uses reflection to avoid compiling against the console. */
 public record WholeApplication(AutoCloseable context) implements AutoCloseable {
 
-    /** A demonstration on a free port. */
+    /** Starts the demo profile on a free port. */
     public static WholeApplication start(Path data, String... settings) throws ReflectiveOperationException {
         String[] all = Stream.concat(
                         Stream.of("--server.port=0", "--spring.profiles.active=demo", "--chancery.data=" + data),

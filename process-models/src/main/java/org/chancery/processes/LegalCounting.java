@@ -19,7 +19,7 @@ import org.chancery.rules.Limit;
 import org.chancery.rules.NoCalendarException;
 import org.chancery.rules.Pause;
 
-/** Lets the engine, which knows no rules, count by the legal clock. */
+/** Adapts the legal clock to the engine's calendar interface, so the engine does not depend on the rules. */
 public record LegalCounting(LegalClock clock) implements Counting {
 
     @Override

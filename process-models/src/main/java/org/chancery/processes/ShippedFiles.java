@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.chancery.engine.ModelFiles;
 
 /**
- * The files that come with a service, by name to content. Names are given parted by white space and without their
- * ending, since a folder in a jar cannot be listed.
+ * Loads a service's bundled files, as content by name. Callers list the names, separated by whitespace and without
+ * extension, because a directory in a jar cannot be listed.
  */
 public final class ShippedFiles {
 
     private ShippedFiles() {}
 
-    /** Its process, its texts, and these forms and decisions, whose files begin with the service's key. */
+    /** Loads the process, its message bundles, and these forms and decisions. File names start with the service key. */
     public static Map<String, byte[]> models(String service, String forms, String decisions) {
         Map<String, byte[]> files = new HashMap<>();
         Stream.concat(
@@ -32,7 +32,7 @@ public final class ShippedFiles {
         return files;
     }
 
-    /** From the folder {@code scenarios} beside its models. */
+    /** Loads scenarios from the service's {@code scenarios} directory. */
     public static Map<String, String> scenarios(String service, String names) {
         Map<String, String> files = new HashMap<>();
         names(names)
@@ -42,7 +42,7 @@ public final class ShippedFiles {
         return files;
     }
 
-    /** With the usual application for P01, by which these begin. */
+    /** Also loads the default business registration application, with which these scenarios start. */
     public static Map<String, String> scenariosWithUsual(String service, String names) {
         Map<String, String> files = scenarios("est", "usual");
         files.putAll(scenarios(service, names));

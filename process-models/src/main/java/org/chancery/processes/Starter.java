@@ -10,10 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
-/** The smallest lawful service, for an analyst to begin with. It is made of the element templates, and of no Java. */
+/** A minimal conformant service as a starting point for analysts. It uses only element templates, without Java code. */
 public final class Starter {
 
-    /** What a key and an organisation's code look like. */
+    /** The pattern of process keys and organisation codes. */
     private static final String CODE = "[a-z][a-z0-9]{1,19}";
 
     private static final List<String> ENDINGS = List.of(
@@ -22,10 +22,10 @@ public final class Starter {
     private Starter() {}
 
     /**
-     * @param key of its process; a {@link #CODE}
-     * @param title one line
-     * @param office the organisation that decides; a {@link #CODE}
-     * @throws IllegalArgumentException if one of them is not
+     * @param key the process key; must match {@link #CODE}
+     * @param title a single line
+     * @param office the deciding organisation; must match {@link #CODE}
+     * @throws IllegalArgumentException if an argument is invalid
      */
     public static ModelFiles files(String key, String title, String office) {
         if (!key.matches(CODE) || !office.matches(CODE) || title.chars().anyMatch(Character::isISOControl)) {

@@ -1,2 +1,2 @@
-/** The public services, one package each: model, decisions, forms, texts, work and scenarios. */
+/** The public services, one package each: model, decisions, forms, messages, task handlers and scenarios. */
 package org.chancery.processes;

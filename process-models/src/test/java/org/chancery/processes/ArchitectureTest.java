@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "org.chancery.processes", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
 
-    /** Of other modules only their root packages; of frameworks only the JSON reader. */
+    /** Allows only the root packages of other modules, and no framework except the JSON parser. */
     @ArchTest
     static final ArchRule servicesSeeOnlyFaces = noClasses()
             .should()

@@ -22,7 +22,7 @@ import org.operaton.bpm.engine.impl.cfg.StandaloneInMemProcessEngineConfiguratio
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.task.Task;
 
-/** Our models on Operaton as it comes, with none of our code: only the work that they call by name is stood in for. */
+/** Runs our models on unmodified Operaton without our code; only the service task handlers are stubbed. */
 class PlainOperatonTest {
 
     private static final Date NEXT_YEAR = new Date(System.currentTimeMillis() + 365L * 86_400_000);
@@ -117,7 +117,11 @@ class PlainOperatonTest {
                         "package");
     }
 
-    /** To its end, with the same answers to each task. @return the steps at which something was done */
+    /**
+     * Runs a process to its end, completing every task with the same values.
+     *
+     * @return the executed steps
+     */
     private static List<String> run(String key, Map<String, Object> facts, Map<String, Object> answers) {
         WORKED.clear();
         engine.getRuntimeService().startProcessInstanceByKey(key, facts);

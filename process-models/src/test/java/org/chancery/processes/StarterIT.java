@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A service that is made of templates alone is a whole one. */
+/** Tests that a service built only from templates is complete. */
 @Tag(Suite.CLUSTER)
 class StarterIT {
 
@@ -98,7 +98,7 @@ class StarterIT {
         }
     }
 
-    /** As the applicant sees it. */
+    /** Returns the permit number as the applicant sees it. */
     private static Optional<String> number(Cases.View view) {
         return view.fields().stream()
                 .filter(field -> field.name().equals("permitNumber"))

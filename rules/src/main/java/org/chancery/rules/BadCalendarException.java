@@ -1,6 +1,6 @@
 package org.chancery.rules;
 
-/** A file of holidays cannot be used as it is. Its message names file, line and what is wrong there. */
+/** A holiday calendar file is invalid. The message gives the file, line and problem. */
 public final class BadCalendarException extends RuntimeException {
 
     private final String file;
@@ -16,7 +16,7 @@ public final class BadCalendarException extends RuntimeException {
         return file;
     }
 
-    /** Number of the line, from 1. */
+    /** The one-based line number. */
     public int line() {
         return line;
     }

@@ -8,17 +8,17 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * What is signed of a year's file, and its signatures.
+ * The content hash and signatures of a calendar file.
  *
- * @param hash SHA-256, in base64url, of the file without its lines of signatures
- * @param signatures what stands behind {@link #SIGNED} in each of these lines
+ * @param hash base64url SHA-256 of the file without its signature lines
+ * @param signatures the text after {@link #SIGNED} on each of those lines
  */
 public record CalendarFile(String hash, List<String> signatures) {
 
-    /** How a line with a signature begins. */
+    /** The prefix of a signature line. */
     public static final String SIGNED = "# signed: ";
 
-    /** @throws BadCalendarException if the file is no calendar: nobody should sign that */
+    /** @throws BadCalendarException if the file is not a valid calendar, and so must not be signed */
     public static CalendarFile read(Path file) {
         return CalendarYear.parse(file.toString(), HolidayCalendar.read(file)).file();
     }

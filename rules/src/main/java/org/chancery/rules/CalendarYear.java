@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The holidays of one year, as a file in UTF-8 states them: comment lines {@code # year: 2026} and {@code # status:
- * official} (or {@code provisional}), the heading {@code day,kind,note}, then one day a line with kind {@code holiday}
- * or {@code workday}.
+ * One year's holidays, parsed from a UTF-8 file: the comment lines {@code # year: 2026} and {@code # status: official}
+ * (or {@code provisional}), the heading {@code day,kind,note}, then one day per line with kind {@code holiday} or
+ * {@code workday}.
  *
- * @param exceptions days that are not what their weekday says
+ * @param exceptions days that override the normal working week
  */
 record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptions, CalendarFile file) {
 
@@ -28,8 +28,8 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
     private static final String BYTE_ORDER_MARK = "\uFEFF"; // spreadsheets write it
 
     /**
-     * @param name of the file, for messages
-     * @throws BadCalendarException if the bytes are no such file
+     * @param name the file name, for messages
+     * @throws BadCalendarException if the content is invalid
      */
     static CalendarYear parse(String name, byte[] bytes) {
         return parse(name, text(name, bytes));

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A citizen identity number (公民身份号码, GB 11643): six digits of the division, eight of the birth date, three of the
- * order, one check character. It is personal data: its text form shows nothing of it.
+ * A citizen identity number (公民身份号码, GB 11643): a six-digit division code, an eight-digit birth date, a three-digit
+ * sequence number and a check character. It is personal data, so {@code toString()} reveals no part of it.
  */
 public final class CitizenId {
 
@@ -16,24 +16,24 @@ public final class CitizenId {
     private static final int[] WEIGHTS = {7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2};
     private static final String CHECKS = "10X98765432";
 
-    /** Provinces of GB/T 2260, and 81–83 of the residence permits for Hong Kong, Macao and Taiwan residents. */
+    /** Province codes from GB/T 2260, plus 81–83 for Hong Kong, Macao and Taiwan residence permits. */
     private static final Set<String> PROVINCES = Set.of(
             "11", "12", "13", "14", "15", "21", "22", "23", "31", "32", "33", "34", "35", "36", "37", "41", "42", "43",
             "44", "45", "46", "50", "51", "52", "53", "54", "61", "62", "63", "64", "65", "71", "81", "82", "83");
 
-    /** What is wrong with a text that is no citizen number; the first that applies. */
+    /** The reason a string is not a valid citizen number. The first that applies is reported. */
     public enum Fault {
         /** Not 18 characters. */
         LENGTH,
         /** Not 17 digits followed by a digit or X. */
         CHARACTER,
-        /** The first two digits name no province. */
+        /** The first two digits are not a province code. */
         REGION,
-        /** Digits 7–14 are no date of the calendar. */
+        /** Digits 7–14 are not a valid date. */
         DATE,
-        /** Born after the day it is judged on. */
+        /** The birth date is after the validation date. */
         FUTURE_BIRTH,
-        /** The last character does not check the rest. */
+        /** The check character does not match. */
         CHECK_CHARACTER
     }
 
@@ -44,10 +44,10 @@ public final class CitizenId {
     }
 
     /**
-     * Reads a citizen number.
+     * Parses a citizen number.
      *
-     * @param on the day it is judged on, in the office's zone
-     * @throws IllegalArgumentException if it is none; the message names the fault, never the number
+     * @param on the validation date, in the office's time zone
+     * @throws IllegalArgumentException if the number is invalid; the message contains the error but never the number
      */
     public static CitizenId parse(String text, LocalDate on) {
         fault(text, on).ifPresent(fault -> {
@@ -56,7 +56,7 @@ public final class CitizenId {
         return new CitizenId(birth(text).orElseThrow());
     }
 
-    /** What is wrong with a text, or empty if it is a citizen number. A lower-case x is not accepted. */
+    /** Returns the first validation error, or empty if the number is valid. A lower-case x is rejected. */
     public static Optional<Fault> fault(String text, LocalDate on) {
         if (text.length() != LENGTH) {
             return Optional.of(Fault.LENGTH);
@@ -81,12 +81,12 @@ public final class CitizenId {
         return fault(text, on).isEmpty();
     }
 
-    /** Age in whole years on a day. */
+    /** Returns the age in whole years on the given day. */
     public int ageOn(LocalDate day) {
         return Period.between(birth, day).getYears();
     }
 
-    /** Of full age: 18 (民法典 Art 17). */
+    /** Returns whether the person is at least 18 on the given day (民法典 Art 17). */
     public boolean isAdultOn(LocalDate day) {
         return ageOn(day) >= 18;
     }

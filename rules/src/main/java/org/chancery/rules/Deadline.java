@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /**
- * When something is due.
+ * The end of a time limit.
  *
  * @param day the last day of the period
- * @param at the moment it ends on that day: the office's closing time
- * @param provisional whether a calendar it rests on is still to be confirmed by the State Council's notice
+ * @param at the office's closing time on that day
+ * @param provisional whether it depends on a calendar that the State Council has not yet confirmed
  */
 public record Deadline(LocalDate day, Instant at, boolean provisional) {}

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Which days are working days: Monday to Friday, less the days off that the State Council orders, plus the weekend days
- * it makes working days in turn (调休). One file per year; a year without a file has no working days at all, since a
- * guess would be a wrong deadline.
+ * Defines the working days: Monday to Friday, minus the holidays set by the State Council, plus the weekend make-up
+ * days (调休). There is one file per year. A year without a file cannot be counted, because a guess would produce wrong
+ * deadlines.
  */
 public final class HolidayCalendar {
 
@@ -30,7 +30,7 @@ public final class HolidayCalendar {
         this.years = Map.copyOf(years);
     }
 
-    /** The calendars of the People's Republic of China that ship with the product. */
+    /** Returns the bundled calendars of the People's Republic of China. */
     public static HolidayCalendar china() {
         Map<Integer, CalendarYear> years = new TreeMap<>();
         for (int year : SHIPPED) {
@@ -40,12 +40,12 @@ public final class HolidayCalendar {
     }
 
     /**
-     * This calendar with the years an office keeps itself, which take the place of the shipped ones.
+     * Returns a copy in which the office's own calendar files override the bundled years.
      *
-     * @param folder its files {@code *.csv}, in the form of the shipped ones
-     * @param signed whether those whom the office trusts have signed a file as it stands
-     * @throws BadCalendarException if a file is no calendar or is not signed, or two are of one year
-     * @throws UncheckedIOException if the folder or a file cannot be read; names it
+     * @param folder contains {@code *.csv} files in the format of the bundled ones
+     * @param signed tests whether trusted officers have signed a file's current content
+     * @throws BadCalendarException if a file is malformed or unsigned, or two files cover the same year
+     * @throws UncheckedIOException if the directory or a file cannot be read; the message contains the path
      */
     public HolidayCalendar with(Path folder, Predicate<CalendarFile> signed) {
         Map<Integer, CalendarYear> own = new TreeMap<>();
@@ -83,12 +83,12 @@ public final class HolidayCalendar {
         }
     }
 
-    /** Those that have a file. */
+    /** Returns the years that have a calendar file. */
     public Set<Integer> years() {
         return years.keySet();
     }
 
-    /** The last day that can be counted. */
+    /** Returns the last day covered by the calendar. */
     public LocalDate last() {
         return LocalDate.of(Collections.max(years.keySet()), 12, 31);
     }
@@ -103,7 +103,7 @@ public final class HolidayCalendar {
     }
 
     /**
-     * Whether a day is not what its weekday says: a day off from Monday to Friday, or a make-up day.
+     * Returns whether the day is a weekday holiday or a weekend make-up day.
      *
      * @throws NoCalendarException if the year has no file
      */
@@ -116,7 +116,7 @@ public final class HolidayCalendar {
     }
 
     /**
-     * The {@linkplain CalendarFile#hash hash} of the file that has this day.
+     * Returns the {@linkplain CalendarFile#hash hash} of the file that covers the day.
      *
      * @throws NoCalendarException if the year has no file
      */
@@ -125,7 +125,7 @@ public final class HolidayCalendar {
     }
 
     /**
-     * Whether the year of this day rests on the law alone, the notice of the State Council being still to come.
+     * Returns whether the day's year is based only on statute, pending the State Council's announcement.
      *
      * @throws NoCalendarException if the year has no file
      */

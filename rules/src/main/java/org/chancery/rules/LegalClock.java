@@ -7,22 +7,22 @@ import java.time.ZoneId;
 import java.util.List;
 
 /**
- * Counts periods of days as the law does: the day of the event is not counted (民法典 Art 201), and a period ends when
- * the office closes on its last day (Art 203). It reads no clock of its own.
+ * Calculates legal deadlines. The day of the triggering event is not counted (民法典 Art 201), and a period ends when the
+ * office closes on its last day (Art 203). Never reads the system clock.
  */
 public final class LegalClock {
 
-    /** The office's zone unless told otherwise. */
+    /** The office's default time zone. */
     public static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");
 
-    /** The office's closing time unless told otherwise. */
+    /** The office's default closing time. */
     public static final LocalTime CLOSING = LocalTime.of(18, 0);
 
-    /** What happens when a period of calendar days ends on a day off. */
+    /** The rule for a period of calendar days that ends on a non-working day. */
     public enum Roll {
-        /** It ends there all the same. */
+        /** The period ends on that day. */
         NONE,
-        /** It ends on the next working day (民法典 Art 203). */
+        /** The period ends on the next working day (民法典 Art 203). */
         NEXT_WORKING_DAY
     }
 
@@ -36,7 +36,7 @@ public final class LegalClock {
         this.closing = closing;
     }
 
-    /** The shipped calendars of China, Asia/Shanghai, closing at 18:00. */
+    /** Returns a calculator for the bundled Chinese calendars, Asia/Shanghai, closing at 18:00. */
     public static LegalClock china() {
         return new LegalClock(HolidayCalendar.china(), SHANGHAI, CLOSING);
     }
@@ -53,15 +53,15 @@ public final class LegalClock {
         return closing;
     }
 
-    /** The day of an instant in the office's zone. */
+    /** Returns the date of an instant in the office's time zone. */
     public LocalDate day(Instant instant) {
         return LocalDate.ofInstant(instant, zone);
     }
 
     /**
-     * The end of a period of working days (工作日).
+     * Returns the end of a period of working days (工作日).
      *
-     * @param from the event that starts it; its own day is not counted
+     * @param from the triggering event; its day is not counted
      * @param days 1 or more
      * @throws NoCalendarException if the period reaches a year without a calendar
      */
@@ -70,22 +70,22 @@ public final class LegalClock {
     }
 
     /**
-     * The end of a period of calendar days (日).
+     * Returns the end of a period of calendar days (日).
      *
-     * @param from the event that starts it; its own day is not counted
+     * @param from the triggering event; its day is not counted
      * @param days 1 or more
-     * @throws NoCalendarException if its last day lies in a year without a calendar
+     * @throws NoCalendarException if the last day is in a year without a calendar
      */
     public Deadline calendarDays(Instant from, int days, Roll roll) {
         return end(from, new Limit(days, roll == Roll.NONE ? Limit.Kind.CALENDAR : Limit.Kind.ROLLED), List.of());
     }
 
     /**
-     * The end of a limit. A day is counted if the clock runs when the office closes: so a limit that was over before a
-     * pause stays over, and one that was not ends after it.
+     * Returns the end of a time limit. A day counts if the clock is running at closing time, so a limit that expired
+     * before a pause stays expired, and any other ends after the pause.
      *
-     * @param from the event that starts it; its own day is not counted
-     * @throws NoCalendarException if it needs a year without a calendar
+     * @param from the triggering event; its day is not counted
+     * @throws NoCalendarException if a required year has no calendar
      */
     public Deadline end(Instant from, Limit limit, List<Pause> pauses) {
         boolean provisional = false;
@@ -103,7 +103,7 @@ public final class LegalClock {
         return new Deadline(day, close(day), provisional);
     }
 
-    /** How many days of a limit are still to be counted now, today among them while the office has not closed. */
+    /** Returns the days remaining in a limit, including today until the office closes. */
     public int left(Instant from, Limit limit, List<Pause> pauses, Instant now) {
         int left = limit.days();
         for (LocalDate day = day(from).plusDays(1); left > 0 && close(day).isBefore(now); day = day.plusDays(1)) {
@@ -112,7 +112,10 @@ public final class LegalClock {
         return left;
     }
 
-    /** When the last so many working days up to an end begin; {@code from} if there are fewer after its day. */
+    /**
+     * Returns the start of the last {@code workingDays} working days up to {@code end}, or {@code from} if fewer
+     * working days follow that date.
+     */
     public Instant lastDays(Instant from, Instant end, int workingDays) {
         int wanted = workingDays;
         for (LocalDate day = day(end); day.isAfter(day(from)); day = day.minusDays(1)) {

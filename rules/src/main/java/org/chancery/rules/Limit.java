@@ -1,19 +1,19 @@
 package org.chancery.rules;
 
 /**
- * How long something may take.
+ * A time limit in days.
  *
  * @param days 1 or more
  */
 public record Limit(int days, Kind kind) {
 
-    /** Which days are counted, and where the last one may lie. */
+    /** Determines which days count and on which days the limit may end. */
     public enum Kind {
-        /** Working days (工作日), make-up days among them. */
+        /** Working days (工作日), including make-up days. */
         WORKING,
-        /** Calendar days (日); it may end on a day off. */
+        /** Calendar days (日); the limit may end on a non-working day. */
         CALENDAR,
-        /** Calendar days; if the last is a day off, it ends on the next working day (民法典 Art 203). */
+        /** Calendar days; an end on a non-working day moves to the next working day (民法典 Art 203). */
         ROLLED
     }
 

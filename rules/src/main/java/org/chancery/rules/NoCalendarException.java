@@ -1,8 +1,8 @@
 package org.chancery.rules;
 
 /**
- * A deadline would fall into a year whose holidays nobody has entered. Nothing is guessed: enter the year's calendar,
- * then try again.
+ * Thrown when a deadline falls in a year without a holiday calendar. Holidays are never guessed: add the year's
+ * calendar and retry.
  */
 public final class NoCalendarException extends RuntimeException {
 

@@ -1,7 +1,7 @@
 package org.chancery.rules;
 
 /**
- * The organisation code of GB 11714: eight characters of {@code 0-9A-Z} and a check character. It stands in positions
+ * The GB 11714 organisation code: eight characters from {@code 0-9A-Z} and a check character. It occupies positions
  * 9–17 of a unified social credit code.
  */
 final class OrganisationCode {

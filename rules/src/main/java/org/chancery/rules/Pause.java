@@ -3,8 +3,8 @@ package org.chancery.rules;
 import java.time.Instant;
 
 /**
- * Time that is not the office's: that of a special procedure (行政许可法 Art 45), or of another lawful pause. Both ends
- * belong to it.
+ * An interval excluded from a time limit: a special procedure (行政许可法 Art 45) or another pause permitted by law. Both
+ * ends are inclusive.
  */
 public record Pause(Instant from, Instant until) {
 

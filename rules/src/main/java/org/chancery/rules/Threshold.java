@@ -4,27 +4,27 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * When readings are in breach. If {@code raise} is above {@code clear} high values are, otherwise low ones; between the
- * two nothing changes (hysteresis).
+ * Defines when readings are in breach. High values are in breach if {@code raise} is above {@code clear}, otherwise low
+ * values are. Between the two the state does not change (hysteresis).
  *
- * @param window over which readings are taken together
- * @param debounce how long a breach, and its end, must last before it counts
- * @param silence after which, without a reading, nothing is known of a mean
+ * @param window the period over which readings are aggregated
+ * @param debounce how long a breach or a recovery must last before it counts
+ * @param silence the time without a reading after which a mean is unknown
  */
 public record Threshold(
         Measure measure, double raise, double clear, Duration window, Duration debounce, Duration silence) {
 
-    /** No window, debounce or silence is longer. */
+    /** Upper limit for window, debounce and silence. */
     public static final Duration LONGEST = Duration.ofDays(1);
 
     public enum Measure {
-        /** Of a level, such as an occupancy. */
+        /** The mean of a level, such as occupancy. */
         MEAN,
-        /** Of things that happen. Where nothing happened it is zero, and never missing. */
+        /** The sum of events. Without events it is zero, never missing. */
         TOTAL
     }
 
-    /** @throws IllegalArgumentException with what is wrong, in English */
+    /** @throws IllegalArgumentException if a value is invalid; the message is in English */
     public Threshold {
         if (!Double.isFinite(raise) || !Double.isFinite(clear) || raise == clear) {
             throw new IllegalArgumentException("raise and clear must be two different numbers");
@@ -48,7 +48,7 @@ public record Threshold(
         return raise > clear ? value <= clear : value >= clear;
     }
 
-    /** How far back readings can bear on a judgement. */
+    /** Returns the maximum age of a reading that can affect an evaluation. */
     public Duration reach() {
         return window.plus(debounce).plus(silence);
     }

@@ -3,18 +3,17 @@ package org.chancery.rules;
 import java.util.Optional;
 
 /**
- * The unified social credit code of a legal person (统一社会信用代码, GB 32100): 18 characters of an alphabet without
- * I, O, S, V, Z. Positions 1–2 say who registered what kind of body, 3–8 the administrative division, 9–17 are its
- * organisation code (GB 11714), 18 checks the rest.
+ * The unified social credit code of a legal person (统一社会信用代码, GB 32100): 18 characters from an alphabet without I, O,
+ * S, V and Z. Positions 1–2 identify the registrar and entity type, 3–8 the administrative division, 9–17 are the
+ * organisation code (GB 11714) and 18 is the check character.
  *
- * <p>Number systems overlap: some citizen numbers carry a check character that is right under this rule too. So the
- * organisation code's own check is not optional here.
+ * <p>Some citizen numbers also pass this checksum, so the organisation code's checksum is always validated too.
  *
  * @param value the 18 characters, upper case
  */
 public record UnifiedSocialCreditCode(String value) {
 
-    /** GB 32100 table 2: a character's value is its place. */
+    /** GB 32100 table 2: a character's value is its index. */
     static final String ALPHABET = "0123456789ABCDEFGHJKLMNPQRTUWXY";
 
     static final int LENGTH = 18;
@@ -22,26 +21,26 @@ public record UnifiedSocialCreditCode(String value) {
     private static final int MODULUS = 31;
     private static final int SERIAL_CHARACTERS = 7;
 
-    /** What is wrong with a text that is no credit code; the first that applies. */
+    /** The reason a string is not a valid credit code. The first that applies is reported. */
     public enum Fault {
         /** Not 18 characters. */
         LENGTH,
         /** A character outside the alphabet, or a division that is not six digits. */
         CHARACTER,
-        /** The last character does not check the rest (GB 32100). */
+        /** The check character does not match (GB 32100). */
         CHECK_CHARACTER,
-        /** The organisation code within does not check (GB 11714). */
+        /** The embedded organisation code fails its checksum (GB 11714). */
         ORGANISATION_CODE
     }
 
-    /** @throws IllegalArgumentException if the value is no credit code */
+    /** @throws IllegalArgumentException if the value is not a valid credit code */
     public UnifiedSocialCreditCode {
         fault(value).ifPresent(fault -> {
             throw new IllegalArgumentException("not a unified social credit code: " + fault);
         });
     }
 
-    /** What is wrong with a text, or empty if it is a credit code. Lower case is not accepted. */
+    /** Returns the first validation error, or empty if the code is valid. Lower case is rejected. */
     public static Optional<Fault> fault(String text) {
         if (text.length() != LENGTH) {
             return Optional.of(Fault.LENGTH);
@@ -62,7 +61,7 @@ public record UnifiedSocialCreditCode(String value) {
         return fault(text).isEmpty();
     }
 
-    /** Whether the last character checks the rest; alone it does not make a text a credit code. */
+    /** Returns whether the check character matches. This alone does not make the code valid. */
     static boolean checks(String text) {
         return text.charAt(LENGTH - 1) == checkCharacter(text);
     }
@@ -79,14 +78,15 @@ public record UnifiedSocialCreditCode(String value) {
     }
 
     /**
-     * Composes the code of a newly registered body.
+     * Creates the code for a newly registered entity.
      *
-     * @param registrar position 1–2: registering department and kind, e.g. {@code 91} for an enterprise registered by
-     *     market regulation
-     * @param division six digits of GB/T 2260
-     * @param block first character of the organisation code, the registrar's block of numbers, e.g. {@code M}
-     * @param serial number within the block, from 0; never give one twice
-     * @throws IllegalArgumentException if a part does not fit or the block is used up
+     * @param registrar positions 1–2: registering department and entity type, e.g. {@code 91} for an enterprise
+     *     registered by market regulation
+     * @param division six digits from GB/T 2260
+     * @param block first character of the organisation code, which identifies the registrar's number block, e.g.
+     *     {@code M}
+     * @param serial zero-based number within the block; must never be reused
+     * @throws IllegalArgumentException if a part is malformed or the block is exhausted
      */
     public static UnifiedSocialCreditCode issue(String registrar, String division, char block, long serial) {
         String head = registrar + division + block + serialText(serial);

@@ -7,30 +7,32 @@ import java.util.List;
 import java.util.function.DoublePredicate;
 
 /**
- * One device's readings against one {@link Threshold}, in the time of the readings: the order in which they arrive
- * changes nothing, and a late one counts as long as it bears on the present. A breach begins when the window that ends
- * at each reading of the last {@code debounce} raises, with no {@code silence} between two of them; it ends likewise.
+ * Evaluates one device's readings against a {@link Threshold} in event time. Arrival order is irrelevant, and a late
+ * reading counts while it still affects the current state. A breach starts when the window ending at each reading of
+ * the last {@code debounce} reaches the raise threshold, with no gap longer than {@code silence}. It ends in the same
+ * way.
  *
- * <p>Memory and work do not grow with the rate of readings: their times are rounded down to a pane, the shortest of 1, 5,
- * 10, 15, 30 seconds, 1, 5, 15, 60 minutes of which 64 cover window and debounce; no gap is seen between two panes
- * that touch. Values count to four decimals, and up to a billion. It has no clock. For one thread.
+ * <p>Memory and evaluation cost are independent of the reading rate, because timestamps are rounded down to a pane. The
+ * pane width is the shortest of 1, 5, 10, 15, 30 seconds and 1, 5, 15, 60 minutes for which 64 panes cover window plus
+ * debounce. Adjacent panes never count as a gap. Values are rounded to four decimals and capped at one billion. Reads
+ * no clock and is not thread-safe.
  */
 public final class Window {
 
     private static final int[] PANE_SECONDS = {1, 5, 10, 15, 30, 60, 300, 900, 3_600};
     private static final int MOST_PANES = 64;
 
-    /** Sums of whole numbers are the same in any order. */
+    /** Fixed-point scale; integer sums do not depend on the order of addition. */
     private static final double UNITS = 10_000;
 
     private static final double LARGEST = 1e9;
 
     public enum Standing {
         CALM,
-        /** The last window raises, but that has not lasted yet. */
+        /** The latest window reaches the raise threshold, but the debounce time has not elapsed. */
         STIRRED,
         BREACHED,
-        /** Nothing is known. It ends a breach, without saying that all is well. */
+        /** No recent data. Ends a breach without implying recovery. */
         MISSING
     }
 
@@ -69,7 +71,7 @@ public final class Window {
                 .orElseThrow();
     }
 
-    /** It was in breach when another left off. Readings get a whole silence from now to go on. */
+    /** Resumes a breach that a previous evaluator detected. The silence timeout restarts from now. */
     public void resume(Instant now) {
         breached = true;
         heard = Math.max(heard, now.toEpochMilli());
@@ -98,7 +100,7 @@ public final class Window {
         }
     }
 
-    /** @param now never earlier than at the call before */
+    /** @param now must not be earlier than in the previous call */
     public Standing judge(Instant now) {
         boolean total = threshold.measure() == Threshold.Measure.TOTAL;
         if (!total && heard < now.toEpochMilli() - silence) {
@@ -106,7 +108,7 @@ public final class Window {
             return Standing.MISSING;
         }
         if (!total && panes.isEmpty()) {
-            return Standing.BREACHED; // resumed, or it would be missing
+            return Standing.BREACHED; // the breach was resumed; otherwise the status would be MISSING
         }
         long newest = panes.isEmpty() ? Long.MIN_VALUE : panes.getLast().at;
         long end = total ? Math.max(newest, pane(now)) : newest;
@@ -115,7 +117,7 @@ public final class Window {
         return breached ? Standing.BREACHED : threshold.raises(value) ? Standing.STIRRED : Standing.CALM;
     }
 
-    /** Of the window that was judged last; not a number before there was one. */
+    /** Returns the aggregate of the last evaluated window, or NaN if there is none yet. */
     public double value() {
         return value;
     }
@@ -152,7 +154,7 @@ public final class Window {
         return sum / (threshold.measure() == Threshold.Measure.TOTAL ? UNITS : UNITS * count);
     }
 
-    /** @return -1 if all are later */
+    /** Returns the index of the last pane at or before the time, or -1 if all are later. */
     private int lastUpTo(long time) {
         int place = panes.size() - 1;
         while (place >= 0 && panes.get(place).at > time) {

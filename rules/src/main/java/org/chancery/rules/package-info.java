@@ -1,2 +1,5 @@
-/** Rules of law that need no engine: identifiers, the legal clock, decision tables, windows over readings. Imports nothing of ours. */
+/**
+ * Legal rules that do not need the engine: identifiers, deadline calculation, decision tables and windows over
+ * readings. Depends on no other Chancery package.
+ */
 package org.chancery.rules;

@@ -11,7 +11,7 @@ import org.operaton.bpm.dmn.engine.delegate.DmnDecisionTableEvaluationListener;
 import org.operaton.bpm.dmn.engine.delegate.DmnEvaluatedDecisionRule;
 import org.operaton.bpm.dmn.engine.impl.DefaultDmnEngineConfiguration;
 
-/** A decision table under test, with the rows that hit. */
+/** Evaluates a decision table and records the matched rules. */
 final class Decisions {
 
     private final DmnEngine engine;
@@ -39,7 +39,7 @@ final class Decisions {
         return result.getResultList();
     }
 
-    /** Ids of the rows that hit in the last {@link #decide}. */
+    /** Returns the ids of the rules that matched in the last {@link #decide}. */
     List<String> hits() {
         return hits;
     }

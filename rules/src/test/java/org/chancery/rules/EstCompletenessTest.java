@@ -63,7 +63,7 @@ class EstCompletenessTest {
         }
     }
 
-    /** No gap: each of the 2^6 · 2 combinations has exactly one answer, and it is the one a plain reading gives. */
+    /** Each of the 2^6 · 2 combinations has exactly one result, which matches the reference implementation. */
     @Test
     void everyCombinationHasTheAnswerOfAPlainReading() {
         Set<String> rows = new HashSet<>();
@@ -100,7 +100,7 @@ class EstCompletenessTest {
         return (boolean) facts.get(fact);
     }
 
-    /** A fact nobody established accepts nobody. */
+    /** An application with an unknown fact is never accepted. */
     @Test
     void aMissingFactIsNeverAccepted() {
         for (String fact : FACTS) {

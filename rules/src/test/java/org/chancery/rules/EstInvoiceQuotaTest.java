@@ -50,7 +50,7 @@ class EstInvoiceQuotaTest {
         assertThat(quota.hits()).containsExactly(row);
     }
 
-    /** No gap for any class, the score stays in 0–100, every row is reachable. */
+    /** Every combination is covered, the score stays within 0–100, and every rule is reachable. */
     @Test
     void everyCombinationHasOneAnswer() {
         Set<String> quotaRows = new HashSet<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Calendars that an office keeps as files. */
+/** Tests calendar files supplied by an office. */
 class HolidayCalendarTest {
 
     private static final String HEAD = "# year: 2027\n# status: official\nday,kind,note\n";

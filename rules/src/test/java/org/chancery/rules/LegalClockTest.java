@@ -61,7 +61,7 @@ class LegalClockTest {
         assertThat(utc.workingDays(lateSundayInUtc, 1).day()).isEqualTo(LocalDate.of(2026, 11, 23));
     }
 
-    /** Vectors of the provident fund (P06). */
+    /** Test vectors from the provident fund service. */
     @ParameterizedTest
     @CsvSource({
         "2026-11-27T09:00, 3, NEXT_WORKING_DAY, 2026-11-30",

@@ -50,7 +50,7 @@ class ShippedCalendarsTest {
         assertThat(workingDays(shipped, year)).hasSize(248).isEqualTo(workingDays(TestCalendar.calendar(), year));
     }
 
-    /** The notice's own weekday for each make-up day: all are weekend days, all holidays of a block are consecutive. */
+    /** Every make-up working day in the State Council's notices falls on a weekend. */
     @Test
     void makeUpDaysAreWeekendDays() {
         for (String day : new String[] {

@@ -50,7 +50,7 @@ class UnifiedSocialCreditCodeTest {
         assertThat(UnifiedSocialCreditCode.fault(text)).contains(fault);
     }
 
-    /** A number that passes both check rules is still no credit code: the code within it does not check. */
+    /** A citizen number can pass both checksums, but its embedded organisation code is invalid. */
     @Test
     void aCitizenNumberIsNoCreditCode() {
         String number = "440305198301010015";
@@ -60,8 +60,8 @@ class UnifiedSocialCreditCodeTest {
     }
 
     /**
-     * The rule as a widely copied snippet has it, letters by their place in the whole alphabet and the plain remainder,
-     * contradicts the standard's own example.
+     * A widely copied snippet values letters by their position in the full alphabet and uses the plain remainder. It
+     * fails on the standard's own example.
      */
     @Test
     void theRuleAsCopiedAboutIsWrong() {
@@ -106,7 +106,7 @@ class UnifiedSocialCreditCodeTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    /** Every single wrong character and every swap of neighbours is caught by the two checks together. */
+    /** The two checksums together detect every single wrong character and every adjacent transposition. */
     @Test
     void catchesEverySingleSlip() {
         String good = "91650100MA7WK3TX0N";

@@ -23,7 +23,7 @@ import org.chancery.rules.Window.Standing;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
-/** Windows by example, and against one that keeps every reading and counts all anew. */
+/** Tests windows with examples, and against a reference that stores all readings and recomputes the result. */
 class WindowPropertyTest {
 
     private static final long SEED = TestSeed.get();
@@ -106,7 +106,7 @@ class WindowPropertyTest {
         assertThat(seen).containsExactly(Standing.values());
     }
 
-    /** Short enough for panes of a second. */
+    /** Returns a threshold whose window is short enough for one-second panes. */
     private static Threshold threshold(Random random) {
         boolean total = random.nextBoolean();
         boolean low = !total && random.nextBoolean();

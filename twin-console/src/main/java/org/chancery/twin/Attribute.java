@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import org.locationtech.jts.geom.Geometry;
 
-/** What is said of an entity, in the kinds of NGSI-LD (ETSI GS CIM 009, 4.5). */
+/** An entity attribute of one of the NGSI-LD types (ETSI GS CIM 009, 4.5). */
 public sealed interface Attribute {
 
-    /** What is said of the attribute itself, as JSON in maps and lists: {@code unitCode}, {@code observedAt} … */
+    /** Returns the attribute's metadata as JSON in maps and lists, such as {@code unitCode} and {@code observedAt}. */
     Map<String, Object> more();
 
     /** @param value JSON: text, number, boolean, list or map */
@@ -16,9 +16,9 @@ public sealed interface Attribute {
     /** @param texts by language tag */
     record LanguageProperty(Map<String, String> texts, Map<String, Object> more) implements Attribute {}
 
-    /** @param geometry never changed by anybody */
+    /** @param geometry must not be modified */
     record GeoProperty(Geometry geometry, Map<String, Object> more) implements Attribute {}
 
-    /** @param objects ids of entities */
+    /** @param objects the ids of the target entities */
     record Relationship(List<String> objects, Map<String, Object> more) implements Attribute {}
 }

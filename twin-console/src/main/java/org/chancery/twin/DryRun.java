@@ -12,21 +12,21 @@ import org.chancery.twin.quality.Assessor;
 import org.chancery.twin.rules.DryWatch;
 
 /**
- * What the twin would make of readings: its own rules of quality and its own watch, as fast as they compute. Nothing is
- * sent, kept or raised. For one thread.
+ * Runs readings through the twin's quality checks and alert rules at full speed, without sending, storing or raising
+ * anything. Not thread-safe.
  */
 public final class DryRun {
 
     private final Assessor assessor;
     private final DryWatch watch;
 
-    /** @param opensCase by itself */
+    /** @param opensCase whether the alert opens a case automatically */
     public record Alert(String rule, String subject, List<String> members, boolean opensCase) {}
 
     /**
-     * @param decide as {@link Dispatch#decide}
-     * @param zone in which the tables give hours
-     * @throws IllegalArgumentException if a table cannot be used
+     * @param decide see {@link Dispatch#decide}
+     * @param zone the time zone of the hours in the rule tables
+     * @throws IllegalArgumentException if a rule table is invalid
      */
     public DryRun(
             Collection<Entity> city,
@@ -38,9 +38,9 @@ public final class DryRun {
     }
 
     /**
-     * @param readings that have come since the last step, before their values were judged
-     * @param faults of the messages since then
-     * @return the alerts that would stand now
+     * @param readings the readings received since the last step, before quality assessment
+     * @param faults the message faults since the last step
+     * @return the alerts that would be active now
      */
     public List<Alert> step(Instant now, List<Reading> readings, List<Fault> faults) {
         List<Event> events = new ArrayList<>(assessor.assess(readings));

@@ -8,10 +8,10 @@ import java.util.Optional;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * A thing in the city as it is described; what it reports is beside this, in a {@link State}.
+ * The description of an object in the city. Its readings are held separately, in a {@link State}.
  *
  * @param id a URI, see {@link Terms#id}
- * @param type one of {@link Terms}, or another's
+ * @param type a type from {@link Terms}, or a custom type
  */
 public record Entity(String id, String type, Map<String, Attribute> attributes) {
 
@@ -59,7 +59,7 @@ public record Entity(String id, String type, Map<String, Attribute> attributes) 
                 : Optional.empty();
     }
 
-    /** In this language ({@code zh-CN}, {@code en}); else the end of its id. */
+    /** Returns the name in this language ({@code zh-CN}, {@code en}), falling back to the last part of the id. */
     public String name(String languageTag) {
         String plain = value(Terms.NAME).map(String::valueOf).orElse(id.substring(id.lastIndexOf(':') + 1));
         return attributes.get(Terms.NAME) instanceof Attribute.LanguageProperty it
@@ -67,7 +67,10 @@ public record Entity(String id, String type, Map<String, Attribute> attributes) 
                 : plain;
     }
 
-    /** Whether what it reports tells of a household. Only a step of a case that names its purpose reads that. */
+    /**
+     * Returns whether the readings are a household's personal data, which only a case step with a stated purpose may
+     * read.
+     */
     public boolean isPersonal() {
         return value(Terms.PERSONAL).filter(Boolean.TRUE::equals).isPresent();
     }

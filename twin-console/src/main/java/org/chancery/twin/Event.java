@@ -2,19 +2,19 @@ package org.chancery.twin;
 
 import java.util.Optional;
 
-/** Something that the twin learns. Immutable. */
+/** A change to the twin's state. Immutable. */
 public sealed interface Event permits Reading, Fault, Order, Event.Described, Event.Removed, Event.Kept {
 
-    /** An entity is new, or is this from now on. What it has reported stays. */
+    /** Creates an entity or replaces its description. Its readings are retained. */
     record Described(Entity entity) implements Event {}
 
-    /** An entity is gone, with what it has reported; its past stays. */
+    /** Removes an entity and its current readings. Its history is retained. */
     record Removed(String id) implements Event {}
 
     /**
-     * A document that every node is to have, such as an alert's evidence or a subscription. It names no person.
+     * Stores a document on every node, such as an alert's evidence or a subscription. It must not name a person.
      *
-     * @param text empty takes it off the shelf
+     * @param text empty to delete the document from its collection
      */
     record Kept(String shelf, String key, Optional<String> text) implements Event {}
 }

@@ -19,11 +19,11 @@ import org.chancery.engine.TextHash;
 import org.erdtman.jcs.JsonCanonicalizer;
 
 /**
- * What stood behind an alert when it was raised. It is kept as canonical JSON (RFC 8785) under its SHA-256, which the
- * alert and its case carry; nothing that happens to the city later changes it. No personal device's value is in it.
+ * The data on which an alert was raised. It is stored as canonical JSON (RFC 8785) under its SHA-256, which the alert
+ * and its case reference, so later changes to the city cannot alter it. It contains no values from personal devices.
  *
- * @param readings of the devices in breach, of every quality
- * @param faults of their messages
+ * @param readings the readings of the devices in breach, of any quality
+ * @param faults the message faults of those devices
  * @param touched see {@link Graph#touched}
  */
 public record Evidence(
@@ -40,13 +40,16 @@ public record Evidence(
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The version of the decision that was in force, and the outputs of its row by their names. */
+    /** The decision version that was active, and the outputs of the matching row by name. */
     public record Table(String decision, int version, String sha256, String row, Map<String, Object> outputs) {}
 
-    /** @param readings oldest first @param cut whether the window held older ones, for which there was no room */
+    /**
+     * @param readings oldest first
+     * @param cut whether older readings in the window were dropped for lack of space
+     */
     public record Series(String device, String attribute, List<Reading> readings, boolean cut) {}
 
-    /** What is kept under a hash is not what has that hash. */
+    /** Thrown if stored evidence does not match its hash. */
     public static final class Altered extends RuntimeException {
         private Altered(String hash) {
             super("stored evidence " + hash + " does not match its hash");
@@ -54,11 +57,11 @@ public record Evidence(
     }
 
     /**
-     * As people are shown it: without the readings and faults of devices that are personal by now.
+     * Loads evidence for display, without the readings and faults of devices that have since become personal.
      *
-     * @param hash as an alert or a case names it
+     * @param hash the hash referenced by an alert or a case
      * @return empty if this node does not have it, or not yet
-     * @throws Altered if it is not what was frozen
+     * @throws Altered if the stored text does not match the hash
      */
     public static Optional<Evidence> of(Mirror mirror, String hash) {
         return mirror.kept(SHELF, hash).map(text -> read(text, hash).without(mirror::isPersonal));
@@ -97,7 +100,7 @@ public record Evidence(
         }
     }
 
-    /** As it goes on its shelf; the key is its hash. */
+    /** Returns the event that stores this evidence under its hash. */
     public Event.Kept kept() {
         ObjectNode all = JSON.createObjectNode().put("rule", rule).put("subject", subject);
         all.put("at", at.toString());
@@ -120,7 +123,10 @@ public record Evidence(
         }
     }
 
-    /** A reading is [time, value, sequence, quality]; the sequence as a text, since JSON's numbers end at 2^53. */
+    /**
+     * Writes each reading as [time, value, sequence, quality]. The sequence is a string, because JSON numbers are exact
+     * only up to 2^53.
+     */
     private static void write(List<Series> all, ArrayNode into) {
         for (Series series : all) {
             ArrayNode rows = into.addObject()

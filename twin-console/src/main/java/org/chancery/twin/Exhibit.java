@@ -4,17 +4,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A text that the journal keeps, and that a record of a case names by its {@linkplain org.chancery.engine.TextHash hash}.
+ * A document in the journal that a case record references by its {@linkplain org.chancery.engine.TextHash hash}.
  *
- * @param at when the case got it
- * @param text empty unless this node has one of that hash which names no household's device
+ * @param at when it was attached to the case
+ * @param text empty if this node has no document with that hash, or the document names a household device
  */
 public record Exhibit(Kind kind, String hash, Instant at, Optional<String> text) {
 
     public enum Kind {
         /** See {@link Evidence#read}. */
         EVIDENCE,
-        /** Those of one step, with their stages and what was read back. */
+        /** The device commands of one step, with their stages and read-back values. */
         ORDERS
     }
 }

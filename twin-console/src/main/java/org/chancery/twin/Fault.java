@@ -4,22 +4,22 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * Something was wrong with the way of messages: nothing is lost or refused without one of these.
+ * A problem with message delivery. Every lost or rejected message is recorded in a fault.
  *
- * @param device an entity's id; empty if it is not known, or if it concerns many
- * @param at by this node's clock
- * @param count of messages that were lost or refused: faults of one kind are counted together, and an overload loses none
- * @param facts such as the sequence numbers that are missing
+ * @param device an entity id; empty if the device is unknown or many are affected
+ * @param at the time on this node's clock
+ * @param count the number of lost or rejected messages; faults of one kind are aggregated, and an overload loses none
+ * @param facts details such as the missing sequence numbers
  */
 public record Fault(String device, Kind kind, Instant at, long count, Map<String, String> facts) implements Event {
 
     public enum Kind {
         GAP,
         REPLAY,
-        /** Came again through another's broker, which hides whether its device sent it: nothing is held against that. */
+        /** A duplicate from an external broker. The sender is unknown, so it does not count against the device. */
         REPEATED,
         CLOCK_SHIFT,
-        /** Was held up, by the twin or on its way: too old to act on, and no fault of its device. */
+        /** Delayed in the twin or in transit. Too old to act on, but not the device's fault. */
         LATE,
         FORGED,
         MALFORMED,

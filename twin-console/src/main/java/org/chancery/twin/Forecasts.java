@@ -3,24 +3,24 @@ package org.chancery.twin;
 import java.time.Duration;
 import java.util.List;
 
-/** What would happen if: the simulation is forked from its present state, once for each plan. Thread-safe. */
+/** Runs what-if forecasts by forking the simulation from its current state, once per plan. Thread-safe. */
 public interface Forecasts {
 
-    /** What may be done about a corridor; each does what the one before does, and more. */
+    /** A traffic plan for a corridor. Each plan includes the measures of the previous one. */
     enum Plan {
         NONE,
-        /** Its signals run the programme {@code peak}. */
+        /** Signals run the {@code peak} programme. */
         A,
-        /** Its buses have {@code priority}. */
+        /** Buses get {@code priority}. */
         B,
-        /** Its signs say {@code divert}. */
+        /** Signs show {@code divert}. */
         C
     }
 
-    /** Mean seconds of a trip, waiting to enter included: along the corridor, across it, and by bus. */
+    /** Mean trip times in seconds, including the wait to enter: along the corridor, across it, and by bus. */
     record Outcome(Plan plan, double corridor, double cross, double bus) {}
 
-    /** Where the traffic that the twin sees comes from. */
+    /** The source of the twin's traffic data. */
     enum Source {
         /** Real devices; there is no model to fork. */
         DEVICES,
@@ -29,7 +29,7 @@ public interface Forecasts {
         RECORDING
     }
 
-    /** For a real city. */
+    /** The implementation for a real city, which has no simulation model. */
     Forecasts WITHOUT_MODEL = new Forecasts() {
         @Override
         public Source source() {
@@ -45,9 +45,9 @@ public interface Forecasts {
     Source source();
 
     /**
-     * Tries every plan. It takes seconds.
+     * Simulates every plan, which takes several seconds.
      *
-     * @return in the order of the plans; empty if nothing can be simulated
+     * @return the outcomes in plan order; empty if no simulation is available
      */
     List<Outcome> compare(String corridor, Duration horizon);
 }

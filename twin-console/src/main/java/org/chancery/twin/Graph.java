@@ -3,17 +3,18 @@ package org.chancery.twin;
 import java.util.List;
 import java.util.SortedMap;
 
-/** The city's meaning in RDF, as the {@link Mirror} has it. No personal reading is in it. Thread-safe. */
+/** An RDF view of the city in the {@link Mirror}. It contains no personal readings. Thread-safe. */
 public interface Graph {
 
     /**
-     * What an event at this entity touches: its roads, district and corridor with signals, signs and bus lines, the
-     * schools and companies near it or, of a district or an air station, within the district, and the posts there.
+     * Finds the entities affected by an event at this entity: its roads, its district, its corridor with signals, signs
+     * and bus lines, nearby schools and companies (for a district or an air station, those in the district), and the
+     * posts there.
      *
-     * @return type to ids, sorted
+     * @return the ids by type, sorted
      */
     SortedMap<String, List<String>> touched(String id);
 
-    /** What the shapes (SHACL) have against an entity, in English; whoever describes one asks first. */
+    /** Returns the entity's SHACL violations, in English. Call this before storing an entity. */
     List<String> violations(Entity entity);
 }

@@ -5,19 +5,19 @@ import java.time.Clock;
 import java.util.List;
 import org.chancery.engine.Actor;
 
-/** Where devices report. Thread-safe. */
+/** Receives messages from devices. Thread-safe. */
 public interface Intake {
 
     Standing standing();
 
     /**
-     * Counted since this node started.
+     * The ingest status, with counts since this node started.
      *
-     * @param broker where devices connect
-     * @param taking whether messages are taken at this node now
-     * @param waiting messages that are not committed yet
-     * @param room how many may wait before devices are held back
-     * @param faults messages that a {@link Fault} tells of
+     * @param broker the URI that devices connect to
+     * @param taking whether this node currently accepts messages
+     * @param waiting the number of uncommitted messages
+     * @param room the number of pending messages at which backpressure starts
+     * @param faults the number of messages recorded in a {@link Fault}
      */
     record Standing(URI broker, boolean taking, long readings, long waiting, long room, long faults) {
 
@@ -27,10 +27,10 @@ public interface Intake {
     }
 
     /**
-     * Enrols these devices, or gives them new keys, and connects as their gateway: over MQTT and TLS like any other.
-     * What a device reports counts only if an entity of its id is described.
+     * Enrols these devices, or rotates their keys, and connects as their gateway over MQTT and TLS like any other
+     * client. A device's readings are accepted only if an entity with its id exists.
      *
-     * @param clock the devices' own
+     * @param clock the devices' clock
      */
     Uplink gateway(Actor administrator, String name, List<String> devices, Clock clock);
 }

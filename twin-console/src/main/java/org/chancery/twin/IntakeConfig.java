@@ -5,14 +5,15 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How devices reach the twin.
+ * Settings for receiving device messages.
  *
- * @param skew how far a message's time may be from that of its arrival; beyond it, its readings are history only
- * @param room how many messages may wait for their commit before devices are held back
+ * @param skew the maximum difference between a message's timestamp and its arrival; beyond it, readings go to the
+ *     history only
+ * @param room the number of uncommitted messages at which backpressure starts
  */
 public record IntakeConfig(Broker broker, Duration skew, int room) {
 
-    /** A broker of its own on loopback and a free port. */
+    /** An embedded broker on a free loopback port. */
     public static final IntakeConfig USUAL =
             new IntakeConfig(new Embedded("127.0.0.1", 0, Optional.empty()), Duration.ofMinutes(2), 20_000);
 
@@ -22,7 +23,7 @@ public record IntakeConfig(Broker broker, Duration skew, int room) {
         }
     }
 
-    /** The broker cannot be as these settings say. */
+    /** Thrown if the broker cannot start with these settings. */
     public static final class Unusable extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -33,23 +34,23 @@ public record IntakeConfig(Broker broker, Duration skew, int room) {
         }
     }
 
-    /** Where devices connect. */
+    /** The MQTT broker that devices connect to. */
     public sealed interface Broker {}
 
     /**
-     * @param port 0 for a free one
-     * @param identity empty for a certificate that it makes itself, {@code broker.crt} in the twin's folder
+     * @param port 0 for any free port
+     * @param identity empty to generate a self-signed certificate, {@code broker.crt} in the twin's directory
      */
     public record Embedded(String host, int port, Optional<Identity> identity) implements Broker {}
 
-    /** Files in PEM: a chain of certificates, and its key in PKCS#8. */
+    /** PEM files with a certificate chain and its PKCS#8 key. */
     public record Identity(Path certificate, Path key) {}
 
     /**
-     * One that speaks MQTT 5 and TLS.
+     * An external broker, which must support MQTT 5 and TLS.
      *
-     * @param trusted certificates in PEM; empty for those that Java trusts
-     * @param passwordFile whose first line is the user's password
+     * @param trusted the trusted certificates in PEM; empty for Java's default trust store
+     * @param passwordFile a file with the user's password on its first line
      */
     public record External(String host, int port, Optional<Path> trusted, String user, Path passwordFile)
             implements Broker {}

@@ -5,31 +5,36 @@ import java.util.function.Consumer;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Ledgers;
 
-/** The twin's redo log. Nothing shows in the twin before a quorum has committed it here. Thread-safe. */
+/** The twin's redo log. No change is visible in the twin until a quorum has committed it here. Thread-safe. */
 public interface Journal {
 
-    /** Name of its side ledger. */
+    /** The name of the journal's side ledger. */
     String LEDGER = Ledgers.READINGS;
 
     /**
-     * Commits events in this order, and returns once this node's {@link Mirror} shows them. Calls at the same time
-     * share an entry; up to 20,000 events of 4 MB in all stand in one, and so are committed all or none. Readings
-     * of {@linkplain Mirror#isPersonal personal} devices are sealed under their households' keys, and followers get them so.
+     * Commits events in order, and returns once they are visible in this node's {@link Mirror}. Concurrent calls share
+     * a ledger entry. Up to 20,000 events totalling 4 MB fit in one entry and are committed atomically. Readings of
+     * {@linkplain Mirror#isPersonal personal} devices are encrypted with their household's key, and listeners receive
+     * them encrypted.
      *
      * @throws EngineException.NoQuorum unless this node leads a quorum; nothing was changed
      * @throws EngineException.DiskFull nothing was changed
-     * @throws EngineException.UnknownOutcome some or all may show, now or later; a reading that is appended again
-     *     counts once
-     * @throws IllegalArgumentException if an event is not what its type says, or larger than 4 MB; nothing was changed
+     * @throws EngineException.UnknownOutcome some or all events may appear, now or later; a reading that is appended
+     *     again counts once
+     * @throws IllegalArgumentException if an event is invalid or larger than 4 MB; nothing was changed
      */
     void append(List<? extends Event> events);
 
-    /** Whether this node leads it and has read it all, and so takes messages, watches rules and works for cases. */
+    /**
+     * Returns whether this node leads the journal and has caught up. Only that node ingests messages, evaluates alert
+     * rules and runs workers.
+     */
     boolean isWritable();
 
     /**
-     * Tells of the events from now on, on every node, in order, once the mirror shows them. Called on the one thread
-     * that applies them: return soon, and never append from there. Closing the handle ends it.
+     * Registers a listener for future events. It is called on every node, in order, once the events are visible in the
+     * read model. It runs on the single apply thread, so it must return quickly and never append. Close the handle to
+     * unsubscribe.
      */
     AutoCloseable follow(Consumer<List<Event>> follower);
 }

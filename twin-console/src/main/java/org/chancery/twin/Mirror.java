@@ -7,47 +7,57 @@ import java.util.SortedMap;
 import org.chancery.engine.EngineException;
 
 /**
- * What the {@link Journal} tells, as this node has read it. Thread-safe. While a node makes its history anew, questions about
- * the past throw {@link EngineException.NotCurrent}.
+ * The state derived from the {@link Journal} on this node. Thread-safe. While the node rebuilds its history, historical
+ * queries throw {@link EngineException.NotCurrent}.
  */
 public interface Mirror {
 
     State now();
 
-    /** What was known then. */
+    /** Returns the state as it was known at that time. */
     State at(Instant moment);
 
     /**
-     * Whether it was ever described as {@linkplain Entity#isPersonal personal}. That is never taken back, neither by
-     * another description nor by removing it: ask this before what a device reports leaves the twin.
+     * Returns whether the entity was ever marked {@linkplain Entity#isPersonal personal}. Neither an update nor a
+     * removal clears the mark. Check this before a device's readings leave the twin.
      */
     boolean isPersonal(String id);
 
-    /** When the journal began; empty if it has nothing yet. */
+    /** Returns the time of the first journal entry, or empty if there is none. */
     Optional<Instant> since();
 
-    /** Of any quality, by the device's time, from inclusive until exclusive; the newest {@code most}, oldest first. */
+    /**
+     * Returns the newest readings of any quality, up to the limit, with a device time in {@code [from, until)}; oldest
+     * first.
+     */
     List<Reading> readings(String device, String attribute, Instant from, Instant until, int most);
 
-    /** Newest first. @param device empty for all */
+    /**
+     * Returns faults, newest first.
+     *
+     * @param device empty for all devices
+     */
     List<Fault> faults(String device, Instant from, Instant until, int most);
 
-    /** Every stage of every order of a case, oldest first. */
+    /** Returns every stage of every device command of a case, oldest first. */
     List<Order> orders(String caseNumber);
 
-    /** By key, what is {@linkplain Event.Kept kept} on a shelf. */
+    /** Returns the documents {@linkplain Event.Kept stored} in a collection, by key. */
     SortedMap<String, String> kept(String shelf);
 
     Optional<String> kept(String shelf, String key);
 
     /**
-     * A file that proves a reading up to a checkpoint of the main ledger, for {@code chancery verify} and the page
-     * {@code /verify}; empty until the main ledger tells of it, usually for less than a minute.
+     * Returns a file that proves a reading against a main ledger checkpoint, for {@code chancery verify} and the
+     * {@code /verify} page. Empty until the reading is anchored in the main ledger, which usually takes under a minute.
      *
-     * @throws EngineException.NotFound if there is no such reading, or it was erased
+     * @throws EngineException.NotFound if the reading does not exist or was erased
      */
     Optional<Proof> proof(String device, String attribute, Instant at);
 
-    /** @param entry its batch's place in the journal @param anchor the main ledger's entry that vouches for it */
+    /**
+     * @param entry the journal index of the reading's batch
+     * @param anchor the main ledger entry that anchors it
+     */
     record Proof(long entry, long anchor, String fileName, String text) {}
 }

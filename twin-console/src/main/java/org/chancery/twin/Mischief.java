@@ -3,30 +3,30 @@ package org.chancery.twin;
 import java.time.Duration;
 import java.util.Map;
 
-/** What can be made to go wrong in a {@link SimulatedCity}. Devices are named by their ids. */
+/** A fault that can be injected into a {@link SimulatedCity}. Devices are identified by id. */
 public sealed interface Mischief {
 
-    /** It reports about these numbers, by attribute, whatever it measures; they waver as true ones would. */
+    /** The device reports these values, by attribute and with realistic noise, regardless of what it measures. */
     record Spoofed(String device, Map<String, Double> values) implements Mischief {}
 
-    /** It repeats its next report for ever. */
+    /** The device repeats its next report indefinitely. */
     record Stuck(String device) implements Mischief {}
 
-    /** @param by what its reports are dated later than they are; negative for earlier */
+    /** @param by added to the timestamps of the device's reports; may be negative */
     record ClockShifted(String device, Duration by) implements Mischief {}
 
-    /** Somebody who listens in sends each of its messages a second time. Nothing happens in a town that no twin watches. */
+    /** An eavesdropper resends each of the device's messages. Has no effect in a simulation without a twin. */
     record Replayed(String device) implements Mischief {}
 
-    /** It reports nothing; orders still act. */
+    /** The device reports nothing, but still applies commands. */
     record Silent(String device) implements Mischief {}
 
-    /** It answers every order with {@code refused}, and goes on as it did. */
+    /** The device answers every command with {@code refused} and does not apply it. */
     record Refusing(String device) implements Mischief {}
 
-    /** It draws no power, whatever its switch says. */
+    /** The lamp draws no power, regardless of its switch. */
     record LampFailed(String device) implements Mischief {}
 
-    /** Instead of the weather, air of about this index lies over the town, less what its posts' regimes take off. */
+    /** Replaces the weather with air of about this index, less the effect of the regimes active at the posts. */
     record Smog(int aqi) implements Mischief {}
 }

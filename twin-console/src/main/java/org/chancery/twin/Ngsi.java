@@ -8,25 +8,26 @@ import java.util.function.Function;
 import org.chancery.engine.Actor;
 
 /**
- * The city by NGSI-LD (ETSI GS CIM 009), in the shape of its HTTP binding (clause 6); the subset is in {@code
- * docs/NGSI-LD.md}. Whoever has the {@linkplain Twin#mirror mirror} reads, city operators and administrators write.
- * Thread-safe.
+ * The NGSI-LD API (ETSI GS CIM 009), modelled on its HTTP binding (clause 6). {@code docs/NGSI-LD.md} lists the
+ * supported subset. Users with access to the {@linkplain Twin#mirror read model} may read; city operators and
+ * administrators may write. Thread-safe.
  */
 public interface Ngsi {
 
     String ROOT = "/ngsi-ld/v1";
 
-    /** Longer bodies are refused, so one byte more is all that has to be read of them. */
+    /** Longer bodies are rejected, so a caller needs to read at most one byte more than this. */
     int MOST_BYTES = 1024 * 1024;
 
     /**
-     * Refusals are answers too: problem details (5.5.3). A node of a cluster that does not lead takes a write to the one
-     * that does, and waits out an election for it.
+     * Handles a request. Errors are returned as problem details (5.5.3). A follower forwards writes to the leader,
+     * waiting for an election if necessary.
      */
     Response answer(Actor actor, Request request);
 
     /**
-     * Who last wrote of an entity here, also of one that is gone. What cases and the simulation describe is not told.
+     * Returns the last writes to an entity through this API, even if it was deleted. Writes by cases and by the
+     * simulation are not included.
      *
      * @throws org.chancery.engine.EngineException as {@link Twin#mirror} does
      */
@@ -35,17 +36,18 @@ public interface Ngsi {
     /** @param by a person's pseudonym */
     record Write(String by, Instant at) {}
 
-    /** @param wiring the last that changed what only administrators may: links, period, that it is there at all */
+    /** @param wiring the last change reserved for administrators: links, reporting period, creation or deletion */
     record Authorship(Optional<Write> last, Optional<Write> wiring) {}
 
-    /** The {@code @context} called {@code core} or {@code city}, which anybody may read. */
+    /** Returns the public {@code @context} named {@code core} or {@code city}. */
     Optional<String> context(String name);
 
     /**
-     * Who may be notified.
+     * Restricts the recipients of notifications.
      *
-     * @param hosts each {@code host} or {@code host:port}
-     * @param accounts as whom the owner of a subscription acts now, by pseudonym; empty once they have no account
+     * @param hosts the allowed hosts, each {@code host} or {@code host:port}
+     * @param accounts resolves a subscription owner's pseudonym to the current actor; empty if the account no longer
+     *     exists
      */
     record Audience(List<String> hosts, Function<String, Optional<Actor>> accounts) {
 
@@ -53,9 +55,9 @@ public interface Ngsi {
     }
 
     /**
-     * @param site what stands before {@link #ROOT} in the caller's address
-     * @param target what stands after it, path and query, still percent-encoded
-     * @param headers by their names in lower case
+     * @param site the part of the request URL before {@link #ROOT}
+     * @param target the path and query after it, still percent-encoded
+     * @param headers keyed by lower-case name
      */
     record Request(String method, String site, String target, Map<String, String> headers, byte[] body) {}
 

@@ -3,12 +3,12 @@ package org.chancery.twin;
 import java.time.Instant;
 
 /**
- * What a case desires of a device, and how far that has come. Each step is an event with the same id.
+ * A command from a case to a device, with its current stage. Each stage is an event with the same id.
  *
- * @param id the same whenever the same step of the same case gives it, so that it acts once
- * @param attribute whose reported value is to become {@code value}
- * @param at when it came to this stage
- * @param reason why it was {@link Stage#NOT_APPLIED}, a code such as {@code no-answer}; otherwise empty
+ * @param id stable for a given step of a given case, which makes the command idempotent
+ * @param attribute the attribute to set to {@code value}
+ * @param at when this stage was reached
+ * @param reason for {@link Stage#NOT_APPLIED}, a code such as {@code no-answer}; otherwise empty
  */
 public record Order(
         String id,
@@ -24,9 +24,9 @@ public record Order(
     public enum Stage {
         SENT,
         ACKNOWLEDGED,
-        /** So the device says. */
+        /** The device reports that it applied the command. */
         APPLIED,
-        /** A later reading shows it. */
+        /** A later reading shows the new value. */
         CONFIRMED,
         NOT_APPLIED;
 

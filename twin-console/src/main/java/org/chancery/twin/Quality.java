@@ -1,6 +1,8 @@
 package org.chancery.twin;
 
-/** How far a reading is believed, and why not. Rules act on trusted ones alone; rejected ones are history only. */
+/**
+ * The trust level of a reading, with the reason. Rules use only trusted readings; rejected ones go to the history only.
+ */
 public enum Quality {
     TRUSTED(Verdict.TRUST),
     NEIGHBOURS_DISAGREE(Verdict.SUSPECT),
@@ -8,9 +10,9 @@ public enum Quality {
     STUCK(Verdict.SUSPECT),
     CLOCK_SHIFTED(Verdict.REJECT),
     IMPOSSIBLE(Verdict.REJECT),
-    /** A household's, and not rejected: more cannot be told without its key. */
+    /** An encrypted household reading that was not rejected. Its exact quality requires the key. */
     SEALED(Verdict.SUSPECT),
-    /** Held up on its way, by no fault of its device's clock. No neighbour can bear it out any more. */
+    /** Delayed in transit, not caused by the device's clock. Too old for a neighbour to corroborate. */
     LATE(Verdict.REJECT);
 
     public enum Verdict {
@@ -29,7 +31,7 @@ public enum Quality {
         return verdict;
     }
 
-    /** Whether its time was about that of its arrival; otherwise it says nothing of the present. */
+    /** Returns whether the timestamp was close to the arrival time, so that the reading reflects the present. */
     public boolean isTimely() {
         return this != CLOCK_SHIFTED && this != LATE;
     }

@@ -4,19 +4,20 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One value that a device reported.
+ * One value reported by a device.
  *
- * @param device an entity's id
+ * @param device an entity id
  * @param attribute see {@link Terms}
- * @param at by the device's clock, in whole milliseconds
- * @param value a finite {@link Double}, or a {@link String} of at most 200 characters. Of a household's device it is
- *     neither, and tells nothing, where its key is not used: for followers of the {@link Journal}, and once it is erased
- * @param sequence of the device's message that brought it; under its second key they count from 10,000,000,001, and so on
+ * @param at the device time, in whole milliseconds
+ * @param value a finite {@link Double}, or a {@link String} of at most 200 characters. A household device's value is an
+ *     opaque object where it is not decrypted: for {@link Journal} listeners, and after erasure
+ * @param sequence the sequence number of the message; under the device's second key, numbers start at 10,000,000,001,
+ *     and so on
  */
 public record Reading(String device, String attribute, Instant at, Object value, long sequence, Quality quality)
         implements Event {
 
-    /** Empty if the value is no number. */
+    /** Returns the value if it is numeric. */
     public Optional<Double> number() {
         return value instanceof Double number ? Optional.of(number) : Optional.empty();
     }

@@ -9,40 +9,40 @@ import org.chancery.twin.simulation.Presence;
 import org.chancery.twin.simulation.Simulation;
 
 /**
- * The {@link SyntheticCity} alive (ADR 0051). Its devices report and take orders through an {@link Uplink} as real ones
- * do, at the node that leads the journal. A rush hour begins with its first second, and again every hour; the first smog
- * comes two hours after the town was first described. Thread-safe.
+ * A running simulation of the {@link SyntheticCity} (ADR 0051). On the journal's leader, its devices report and receive
+ * commands through an {@link Uplink}, like real ones. A rush hour starts immediately and repeats hourly. The first smog
+ * arrives two hours after the city's entities were first stored. Thread-safe.
  */
 public final class SimulatedCity implements Forecasts, AutoCloseable {
 
-    /** How long a rush hour lasts. One that nobody acts on has cleared some twenty minutes later. */
+    /** The length of a rush hour. Without intervention, congestion clears about twenty minutes later. */
     public static final Duration RUSH = Simulation.RUSH;
 
     /**
-     * @param seed decides the town, who travels when, and the weather
+     * @param seed determines the city, the trips and the weather
      * @param sensors see {@link SyntheticCity#entities}
-     * @param congested whether its rush hours are more than the signals' normal programme lets through
-     * @param live whether it goes by itself, in real time; otherwise somebody has it {@link #step}
+     * @param congested whether rush-hour demand exceeds the capacity of the normal signal programme
+     * @param live whether the simulation runs in real time; otherwise the caller must call {@link #step}
      */
     public record Setup(long seed, int sensors, boolean congested, boolean live) {}
 
     public enum Way {
-        /** By car, from one end of the corridor to the other; also by the detour. */
+        /** By car, from one end of the corridor to the other, including via the detour. */
         CORRIDOR,
-        /** By car, from one edge of the town to another, over the corridor. */
+        /** By car, from one edge of the city to another, crossing the corridor. */
         CROSS,
         BUS,
         ELSEWHERE
     }
 
     /**
-     * @param setOut after the town's first step; negative for those who were under way then
-     * @param seconds waiting to get into the town included. Of one that is not finished it is the least that it can come
-     *     to: the time so far, and the roads ahead at their limit
+     * @param setOut relative to the first step; negative for trips already under way then
+     * @param seconds the duration, including the wait to enter the city. For an unfinished trip, a lower bound: the
+     *     elapsed time plus the remaining roads at their speed limit
      */
     public record Trip(Way way, Duration setOut, double seconds, boolean finished) {
 
-        /** Mean seconds of those that go this way; 0 if none does. */
+        /** Returns the mean duration of the trips of this type, or 0 if there are none. */
         public static double mean(List<Trip> trips, Way way) {
             return trips.stream()
                     .filter(trip -> trip.way == way)
@@ -61,9 +61,9 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
     }
 
     /**
-     * A town that no twin watches, such as the one that an action is measured against. It goes only by {@link #step}.
+     * Creates a simulation without a twin, for example as a baseline. It advances only through {@link #step}.
      *
-     * @param folder for SUMO's files; no other town's
+     * @param folder the directory for SUMO's files; must not be shared with another simulation
      */
     public static SimulatedCity alone(Setup setup, Path folder, Clock clock) {
         return new SimulatedCity(Simulation.of(setup, new TwinConfig(folder, clock)), Optional.empty());
@@ -75,38 +75,40 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
     }
 
     /**
-     * Traffic moves on by one second, without sleeping; set the clock on by as much before. Those devices report that are
-     * due by the clock, or have had an order since the last step: all of them at the first, which also describes the
-     * town, enrols them and starts SUMO. Air, lamps and meters go by the clock alone, so it may leap hours for their sake.
+     * Advances traffic by one second without sleeping; advance the clock by one second first. Devices report if they
+     * are due or have received a command since the last step. The first step stores the entities, enrols the devices,
+     * starts SUMO and makes all devices report. Air, lamps and meters depend only on the clock, which may therefore
+     * jump by hours.
      *
-     * @return what the broker was handed; nothing at a node that does not lead
-     * @throws java.io.UncheckedIOException if SUMO fails; the next step starts it anew, with a new rush hour
+     * @return the reports sent to the broker; empty on a follower
+     * @throws java.io.UncheckedIOException if SUMO fails; the next step restarts it with a new rush hour
      */
     public List<Uplink.Report> step() {
         return presence.map(Presence::step).orElseGet(simulation::step);
     }
 
     /**
-     * Several {@link #step}s under a twin, whose reports reach the broker together: a commit for each would set the pace.
+     * Runs several {@link #step}s and sends their reports together, because one commit per step would be the
+     * bottleneck.
      *
-     * @param tick sets the clock on by a second
-     * @throws java.util.NoSuchElementException in a town that is {@link #alone}
+     * @param tick advances the clock by one second
+     * @throws java.util.NoSuchElementException if the simulation is {@link #alone}
      */
     public void steps(int count, Runnable tick) {
         presence.orElseThrow().steps(count, tick);
     }
 
-    /** Does at a device what an order over the wire does; see {@link Uplink.Actuator}. */
+    /** Applies a command directly to a device, as if received over MQTT; see {@link Uplink.Actuator}. */
     public Optional<String> order(String device, String attribute, String value) {
         return simulation.order(device, attribute, value);
     }
 
-    /** Those under way and the last 50,000 that were finished, since SUMO was started; none of a recording. */
+    /** Returns the active trips and the last 50,000 finished since SUMO started; empty for a recording. */
     public List<Trip> trips() {
         return simulation.trips();
     }
 
-    /** From the next step on, until the handle is closed. */
+    /** Injects a fault from the next step until the handle is closed. */
     public AutoCloseable suffer(Mischief mischief) {
         return simulation.suffer(mischief);
     }
@@ -117,9 +119,9 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
     }
 
     /**
-     * Each plan is taken as all that is done about the corridor: {@code NONE} also ends one that runs. The forks know how
-     * busy the hour is, but not who will come. The horizon is held between 1 and 30 minutes, and the answer is empty at a
-     * node that does not lead.
+     * Compares the plans. Each replaces all current measures on the corridor, so {@code NONE} also ends an active plan.
+     * The forks know the demand level, but not the individual future trips. The horizon is clamped to between 1 and 30
+     * minutes. The result is empty on a follower.
      */
     @Override
     public List<Outcome> compare(String corridor, Duration horizon) {

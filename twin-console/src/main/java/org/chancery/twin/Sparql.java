@@ -1,17 +1,17 @@
 package org.chancery.twin;
 
-/** The SPARQL 1.1 Protocol's query operation (§2.1), in the shape of HTTP. Thread-safe. */
+/** The query operation of the SPARQL 1.1 Protocol (§2.1), modelled on HTTP. Thread-safe. */
 public interface Sparql {
 
-    /** Of a query, in bytes. */
+    /** The maximum size of a query. */
     int LONGEST = 65_536;
 
-    /** Never throws for what a request holds: a refusal is an answer, in English, that says why. */
+    /** Handles a request. An invalid request never throws; it gets an error response with the reason in English. */
     Answer answer(Request request);
 
     /**
-     * @param parameters the query of its address, not decoded
-     * @param contentType and {@code accept}: the headers; empty texts where there are none
+     * @param parameters the URL's query string, not decoded
+     * @param contentType like {@code accept}, the header value, or an empty string if absent
      */
     record Request(String method, String parameters, String contentType, String accept, byte[] body) {}
 

@@ -4,20 +4,20 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 
-/** The city at a moment. The present one is a view that goes on changing. Thread-safe. */
+/** The state of the city at one point in time. The current state is a live view. Thread-safe. */
 public interface State {
 
     Optional<Entity> entity(String id);
 
-    /** In the order of their ids. */
+    /** Returns all entities, sorted by id. */
     Collection<Entity> entities();
 
-    /** In the order of their ids. */
+    /** Returns the entities of this type, sorted by id. */
     Collection<Entity> ofType(String type);
 
-    /** By attribute, the newest reading that was not rejected. */
+    /** Returns the newest non-rejected reading of each attribute. */
     Map<String, Reading> reported(String id);
 
-    /** By attribute, the newest order at its newest stage. */
+    /** Returns the newest command for each attribute, in its latest stage. */
     Map<String, Order> desired(String id);
 }

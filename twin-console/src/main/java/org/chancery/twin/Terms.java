@@ -1,28 +1,28 @@
 package org.chancery.twin;
 
-/** The city's vocabulary. What an entity of each type must have is in {@code shapes/city.ttl}. */
+/** The city's entity types and attribute names. {@code shapes/city.ttl} defines what each type requires. */
 public final class Terms {
 
-    /** In RDF and JSON-LD each of these names follows this. It is a name, and no address to fetch from. */
+    /** The prefix of these names in RDF and JSON-LD. It is an identifier, not a URL to fetch. */
     public static final String NAMESPACE = "https://chancery.org/city/";
 
     // Types
 
     public static final String DISTRICT = "District";
 
-    /** Roads in a row that are managed as one. */
+    /** Consecutive roads that are managed as a unit. */
     public static final String CORRIDOR = "Corridor";
 
     /** One direction between two junctions. */
     public static final String ROAD = "Road";
 
-    /** Reports and takes {@link #PROGRAMME}. */
+    /** Reports and accepts {@link #PROGRAMME}. */
     public static final String SIGNAL = "Signal";
 
-    /** Reports and takes {@link #MESSAGE}. */
+    /** Reports and accepts {@link #MESSAGE}. */
     public static final String SIGN = "Sign";
 
-    /** Reports and takes {@link #SERVICE}. */
+    /** Reports and accepts {@link #SERVICE}. */
     public static final String BUS_LINE = "BusLine";
 
     /** Reports {@link #LONGITUDE}, {@link #LATITUDE} and {@link #SPEED}. */
@@ -37,10 +37,10 @@ public final class Terms {
     /** Observes a building or a lamp: {@link #ENERGY} and {@link #POWER}. */
     public static final String METER = "Meter";
 
-    /** Reports {@link #POWER}; reports and takes {@link #SWITCH}. */
+    /** Reports {@link #POWER}; reports and accepts {@link #SWITCH}. */
     public static final String LAMP = "Lamp";
 
-    /** The terminal of the body that carries out a {@link #MEASURE}; reports and takes {@link #REGIME}. */
+    /** The terminal of the agency that carries out a {@link #MEASURE}; reports and accepts {@link #REGIME}. */
     public static final String POST = "Post";
 
     public static final String PARCEL = "Parcel";
@@ -53,13 +53,13 @@ public final class Terms {
 
     public static final String LICENCE = "Licence";
 
-    // Described
+    // Static attributes
 
     public static final String NAME = "name";
 
     public static final String LOCATION = "location";
 
-    /** True of a device in a dwelling. */
+    /** True for a device in a dwelling. */
     public static final String PERSONAL = "personal";
 
     /** Seconds between two reports of a device. */
@@ -67,90 +67,92 @@ public final class Terms {
 
     public static final String IN_DISTRICT = "district";
 
-    /** Of a road, detector, signal, sign or bus line. */
+    /** The corridor of a road, detector, signal, sign or bus line. */
     public static final String ON_CORRIDOR = "corridor";
 
     /** The signal at a road's end. */
     public static final String ENDS_AT = "signal";
 
-    /** Of a school or a company. */
+    /** The building of a school or a company. */
     public static final String IN_BUILDING = "building";
 
-    /** Of a building. */
+    /** The parcel of a building. */
     public static final String ON_PARCEL = "parcel";
 
-    /** A licence's company. */
+    /** The company that holds a licence. */
     public static final String HOLDER = "holder";
 
     public static final String OBSERVES = "observes";
 
-    /** Devices whose readings should be like this one's. */
+    /** Devices that are expected to report similar values. */
     public static final String NEIGHBOURS = "neighbours";
 
-    /** True of a detector where traffic enters its corridor. */
+    /** True for a detector where traffic enters the corridor. */
     public static final String ENTRY = "entry";
 
     /** In km/h. */
     public static final String SPEED_LIMIT = "speedLimit";
 
-    /** Of a building or a parcel, such as {@code 示范路88号}; of a company or a licence, as its case gave it. */
+    /**
+     * The address of a building or parcel, such as {@code 示范路88号}. For a company or licence, the address from its case.
+     */
     public static final String STREET_ADDRESS = "streetAddress";
-    /** Of a building, in metres. */
+    /** The height of a building, in metres. */
     public static final String HEIGHT = "height";
 
-    /** Of a parcel or a building: dwelling, commerce, industry, site, public, park. */
+    /** The use of a parcel or building: dwelling, commerce, industry, site, public, park. */
     public static final String USE = "use";
 
-    /** Of a company: manufacturing, construction, catering, retail, services. */
+    /** A company's sector: manufacturing, construction, catering, retail, services. */
     public static final String SECTOR = "sector";
 
-    /** Of a post: production, vehicles, fireworks, earthworks, barbecues, classes, cleaning. */
+    /** A post's measure: production, vehicles, fireworks, earthworks, barbecues, classes, cleaning. */
     public static final String MEASURE = "measure";
-    /** Of a company, as it was registered. */
+    /** A company's registered credit code. */
     public static final String CREDIT_CODE = "creditCode";
 
     public static final String BUSINESS_SCOPE = "businessScope";
-    /** In which a licence is entered. */
+    /** The register that lists a licence. */
     public static final String REGISTER = "register";
-    /** The key of the service that gave a licence. */
+    /** The key of the service that granted a licence. */
     public static final String GRANTED_UNDER = "grantedUnder";
 
     public static final String ISSUED_AT = "issuedAt";
 
-    // Reported
+    // Reported attributes
 
-    /** Per cent of the time. */
+    /** The percentage of time that a detector is occupied. */
     public static final String OCCUPANCY = "occupancy";
 
     /** In km/h. */
     public static final String SPEED = "speed";
 
-    /** Vehicles that stand. */
+    /** The number of stationary vehicles. */
     public static final String QUEUE = "queue";
 
     /** Vehicles per hour. */
     public static final String FLOW = "flow";
 
-    /** Seconds from one end of the road to the other, waiting to enter it included. */
+    /** Seconds from one end of the road to the other, including the wait to enter it. */
     public static final String TRAVEL_TIME = "travelTime";
 
     public static final String LONGITUDE = "longitude";
 
     public static final String LATITUDE = "latitude";
 
-    /** By HJ 633, 0 to 500. */
+    /** The air quality index according to HJ 633, from 0 to 500. */
     public static final String AQI = "aqi";
 
     /** Micrograms per cubic metre. */
     public static final String PM25 = "pm25";
 
-    /** The count of a meter, in kWh. */
+    /** A meter's cumulative reading, in kWh. */
     public static final String ENERGY = "energy";
 
     /** In kW. */
     public static final String POWER = "power";
 
-    // Reported and desired
+    // Attributes that are both reported and set by commands
 
     /** One of normal, peak. */
     public static final String PROGRAMME = "programme";
@@ -169,7 +171,7 @@ public final class Terms {
 
     private Terms() {}
 
-    /** An id as NGSI-LD likes it: {@code urn:ngsi-ld:Road:A0B0}. */
+    /** Builds an NGSI-LD id such as {@code urn:ngsi-ld:Road:A0B0}. */
     public static String id(String type, String name) {
         return "urn:ngsi-ld:" + type + ":" + name;
     }

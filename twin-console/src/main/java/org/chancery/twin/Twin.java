@@ -7,43 +7,48 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.ControlRoom;
 import org.chancery.engine.EngineException;
 
-/** The twin as people and their programs have it. Thread-safe; errors are {@link EngineException}s. */
+/** The twin's API for users and API clients. Thread-safe; errors are {@link EngineException}s. */
 public interface Twin {
 
     /**
-     * The city without what personal devices report, their faults, orders and proofs. Of the shelves it has only
-     * that of {@link Evidence}: others hold subscribers' secrets, and how many messages each household has sent.
+     * Returns the read model without the readings, faults, commands and proofs of personal devices. It exposes only the
+     * {@link Evidence} collection, because the others hold subscribers' secrets and message counts per household.
      *
-     * @throws EngineException.NotPermitted for others than city operators, analysts, auditors and administrators
-     * @throws EngineException.NotCurrent while this node reads what the journal had when it started
+     * @throws EngineException.NotPermitted unless the actor is a city operator, analyst, auditor or administrator
+     * @throws EngineException.NotCurrent while this node replays the journal after startup
      */
     Mirror mirror(Actor actor);
 
-    /** Over what {@link #mirror} shows of the present. */
+    /** Returns a SPARQL service over the current state visible through {@link #mirror}. */
     Sparql sparql(Actor actor);
 
-    /** What anybody may know of an entity: its name, unless it ever was in a dwelling. See {@link Entity#name}. */
+    /** Returns an entity's name, which is public unless the entity was ever personal. See {@link Entity#name}. */
     default Optional<String> publicName(String id, String languageTag) {
         Mirror mirror = mirror(ControlRoom.TWIN);
         return mirror.now().entity(id).filter(entity -> !mirror.isPersonal(id)).map(entity -> entity.name(languageTag));
     }
 
     /**
-     * The evidence that a case of the city was opened with, then its orders; nothing of any other case. They are for whoever
-     * may read that case, such as an inspector, who may not watch the city.
+     * Returns the evidence that opened a city case, followed by its device commands; empty for any other case. Requires
+     * only read access to the case, so an inspector without access to the city can see them.
      */
     List<Exhibit> exhibits(Actor actor, String caseNumber);
 
-    /** It asks who acts with each request. */
+    /** Returns the NGSI-LD API, which takes the actor with each request. */
     Ngsi ngsi();
 
     Intake.Standing intake(Actor actor);
 
     Forecasts forecasts(Actor actor);
 
-    /** By decision, why a table of rules cannot be used, in English. Its last good version holds, if there was one. */
+    /**
+     * Returns the errors of invalid rule tables, by decision, in English. The last valid version, if any, stays active.
+     */
     Map<String, String> brokenTables(Actor actor);
 
-    /** Tells after each change, on the thread that applies it: return at once. Closing the handle ends it. */
+    /**
+     * Registers a listener that runs on the apply thread after each change and must return immediately. Close the
+     * handle to unsubscribe.
+     */
     AutoCloseable onChange(Runnable listener);
 }

@@ -6,13 +6,13 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * @param folder of what this node keeps of the twin; but for a broker's certificate of its own making, all of
- *     it can be made again from the ledger
- * @param clock the engine's
- * @param intake how devices reach it
- * @param zone the office's, in which the rules' tables give hours
+ * @param folder the twin's data directory on this node; all of it can be rebuilt from the ledger, except a generated
+ *     broker certificate
+ * @param clock the engine's clock
+ * @param intake the settings for receiving device messages
+ * @param zone the office's time zone, used for the hours in rule tables
  * @param simulation empty for a real city
- * @param audience of the notifications of NGSI-LD
+ * @param audience the allowed recipients of NGSI-LD notifications
  */
 public record TwinConfig(
         Path folder,

@@ -23,7 +23,7 @@ import org.chancery.twin.work.Worker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The twin on one node: where its parts are put together. They end in the opposite order, each before what it uses. */
+/** Assembles the twin on one node. Components are closed in reverse order, each before its dependencies. */
 public final class TwinNode implements Twin, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TwinNode.class);
@@ -38,9 +38,9 @@ public final class TwinNode implements Twin, AutoCloseable {
     private final Exhibits exhibits;
 
     /**
-     * Adds the journal's side ledger if there is none. If a part cannot start, nothing is left running.
+     * Starts the twin, creating the journal's side ledger if needed. If a component fails to start, all are closed.
      *
-     * @throws IntakeConfig.Unusable if devices could not reach it as the settings say
+     * @throws IntakeConfig.Unusable if the broker cannot start with these settings
      */
     public static TwinNode start(TwinConfig config, Engine engine) {
         return new TwinNode(config, engine);
@@ -104,7 +104,7 @@ public final class TwinNode implements Twin, AutoCloseable {
         return replica;
     }
 
-    /** Empty for a real city. */
+    /** Returns the simulation, or empty for a real city. */
     public Optional<SimulatedCity> simulated() {
         return simulated;
     }

@@ -5,30 +5,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The devices' end of the wire. It numbers and authenticates their messages. Thread-safe. */
+/** The device side of the connection. It numbers and authenticates messages. Thread-safe. */
 public interface Uplink extends AutoCloseable {
 
-    /** @param values by attribute, a number or a text */
+    /** @param values a number or a string for each attribute */
     record Report(String device, Instant at, Map<String, Object> values) {}
 
     /**
-     * Returns once the broker has them, which takes longer while the twin holds devices back. The twin's own broker has
-     * them when the mirror shows them.
+     * Sends reports and blocks until the broker acknowledges them, which takes longer under backpressure. The embedded
+     * broker acknowledges once they are visible in the read model.
      *
-     * @throws org.chancery.engine.EngineException.NoQuorum if none took them for 30 s; those that are lost show as gaps
+     * @throws org.chancery.engine.EngineException.NoQuorum if no broker accepted them within 30 s; lost reports appear
+     *     as gaps
      */
     void report(List<Report> reports);
 
-    /** As {@link #report}, of the last message of each once more, byte for byte: what an eavesdropper could do. */
+    /** Like {@link #report}, but resends each device's last message byte for byte, as an eavesdropper could. */
     void replay(List<String> devices);
 
-    /** Who carries orders out. Each is acknowledged before, and answered after. */
+    /** Sets the command handler. Each command is acknowledged before it runs, and its result is sent afterwards. */
     void onOrder(Actuator actuator);
 
     @FunctionalInterface
     interface Actuator {
 
-        /** @return empty if it was applied, otherwise why not, as a code */
+        /** @return empty if the command was applied, otherwise a reason code */
         Optional<String> apply(String device, String attribute, String value);
     }
 

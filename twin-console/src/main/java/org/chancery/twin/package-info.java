@@ -1,6 +1,7 @@
 /**
- * The twin of the city: its faces. All that it knows is an {@link org.chancery.twin.Event} in its {@link
- * org.chancery.twin.Journal}, a side ledger; what is in memory, in SQLite and in the graph is made from that on every
- * node. It changes the city only by orders of cases. Times are UTC, places WGS 84 (longitude, latitude).
+ * The public API of the city's digital twin. Every change is a {@link org.chancery.twin.Event} in the
+ * {@link org.chancery.twin.Journal}, a side ledger, from which each node derives its in-memory state, SQLite history
+ * and graph. The twin acts on the city only through device commands issued by cases. Times are UTC; coordinates are WGS
+ * 84 (longitude, latitude).
  */
 package org.chancery.twin;

@@ -5,8 +5,8 @@ import com.microsoft.playwright.Page;
 import java.util.List;
 
 /**
- * The rules of accessibility that a page breaks seriously or critically, as axe-core finds them. Its {@link AxeBuilder} would
- * load the script anew for each look, and describe and bring back every element that passes a rule.
+ * Finds serious and critical accessibility violations with axe-core. Avoids {@link AxeBuilder}, which would reload the
+ * script for each scan and also serialise every element that passes a rule.
  */
 public final class Axe {
 
@@ -28,12 +28,12 @@ public final class Axe {
 
     private Axe() {}
 
-    /** Of all rules; each with the first elements that break it. */
+    /** Runs all rules and returns each violated rule with its first offending elements. */
     public static List<String> broken(Page page) {
         return broken(page, List.of());
     }
 
-    /** For a page that was looked at already, and has other colours now. */
+    /** Checks contrast only, for a page that was already scanned in another colour scheme. */
     public static List<String> brokenByColours(Page page) {
         return broken(page, List.of("color-contrast"));
     }

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A draft against past cases, and a decision that is run again, in the browser. */
+/** Browser tests for backtesting a draft against past cases and for re-running a decision. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class BacktestIT {
 
     private static final int REFUSED = 21;
 
-    /** Four hours before the registrar's step. */
+    /** A four-hour task inserted before the registrar's step. */
     private static final String PRE_CHECK = """
             <bpmn:userTask id="preCheck" name="Pre-check" camunda:candidateGroups="amr"><bpmn:extensionElements>
               <camunda:properties><camunda:property name="targetDuration" value="PT4H" /></camunda:properties>

@@ -29,7 +29,7 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** A real installation, as it stands behind a proxy that ends TLS on the same machine. */
+/** Tests a production installation behind a proxy that terminates TLS on the same machine. */
 @Tag(Suite.INTEROP)
 class BehindProxyIT {
 
@@ -73,7 +73,7 @@ class BehindProxyIT {
         Files.writeString(data.resolve("log.keys"), "chancery keys v1\nAAAA\n");
         assertThat(get("/log.keys").body()).isEqualTo("chancery keys v1\nAAAA\n");
         Files.delete(data.resolve("log.keys"));
-        // a key was changed once, and what became of it is gone: that is not 'unchanged'
+        // the key was rotated but its history is missing, which must not be reported as 'unchanged'
         Files.writeString(data.resolve("log.current"), "log-later.p12\n");
         assertThat(get("/log.keys").statusCode()).isEqualTo(404);
         Files.delete(data.resolve("log.current"));
@@ -136,7 +136,7 @@ class BehindProxyIT {
                 .contains("not-found", "\"detail\"");
     }
 
-    /** What never changes may be kept for ever, also behind the headers that pages get. */
+    /** Immutable files stay cacheable forever, despite the default headers added to pages. */
     @Test
     void theLogsFilesSayHowLongTheyMayBeKept() throws Exception {
         assertThat(get("/checkpoint").headers().allValues("Cache-Control")).containsExactly("no-cache");

@@ -30,13 +30,13 @@ import org.chancery.engine.Workplace;
 import org.chancery.engine.trial.Insistence;
 import org.springframework.context.annotation.Bean;
 
-/** Gives every screen of an office something to show. */
+/** Populates a node so that every screen has data to show. */
 final class BusyOffice {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
     private static final String REMARK = "住所证明与申请不符";
 
-    /** Runs on from a Monday morning, and can be put forward. */
+    /** Provides a clock that runs from a Monday morning and can be advanced. */
     static class Calendar {
 
         private volatile Duration offset = Duration.between(Instant.now(), Instant.parse("2026-11-16T01:00:00Z"));
@@ -58,20 +58,20 @@ final class BusyOffice {
     final String refused;
     final String examined;
 
-    /** The id of the registrar's own task in the case that is examined. */
+    /** The id of the task that the registrar claimed in the case under examination. */
     final String task;
 
-    /** The address's query for a draft of P01 in which a threshold was moved, and a gap left. */
+    /** The URL query for a business registration draft in which a changed threshold leaves a gap. */
     final String draft;
 
-    /** @param office with a {@link Calendar} */
+    /** @param office must be started with a {@link Calendar} */
     BusyOffice(Office office) {
         this.office = office;
         engine = office.part(Engine.class);
         workplace = engine.workplace();
         FiledCase.file(office, "乌鲁木齐胡杨软件有限公司");
         Calendar calendar = office.part(Calendar.class);
-        calendar.offset = calendar.offset.plusDays(7); // so that one is late
+        calendar.offset = calendar.offset.plusDays(7); // makes the first case overdue
         registered = FiledCase.rejectedByTheBank(office).number();
         refused = FiledCase.refused(office).number();
         examined = FiledCase.file(office, "乌鲁木齐云杉软件有限公司");
@@ -152,7 +152,7 @@ final class BusyOffice {
         PATIENT.act(() -> engine.models().deploy(actor("analyst"), "est", files));
     }
 
-    /** The office's own log-ins are recorded only when it closes. */
+    /** Records logins directly, because the fixture's real logins are flushed only on close. */
     private void logIn() {
         String person = actor("registrar").personId();
         Instant now = office.part(Clock.class).instant();

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
 /**
- * An analyst changes the law of P01 in the browser, and a colleague puts it in force for next Monday. The past has eight
- * cases, or as many as {@code -Dchancery.past=1000} says.
+ * An analyst changes the business registration rules in the browser, and a colleague releases them for next Monday.
+ * Uses eight past cases by default; override with {@code -Dchancery.past=1000}.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
@@ -37,7 +37,7 @@ class ChangeOfLawIT {
 
     private static final int PAST = Integer.getInteger("chancery.past", 8);
 
-    /** Every fourth was granted; half of those expect no staff, which gives them a risk of 30. */
+    /** Every fourth case is granted; half of those expect no staff, which gives a risk score of 30. */
     private static final int WITHOUT_STAFF = PAST / 8;
 
     private static final Instant MONDAY_IN_SHANGHAI = Instant.parse("2026-11-29T16:00:00Z");
@@ -194,7 +194,7 @@ class ChangeOfLawIT {
         PATIENT.complete(engine.tasks(), actor(person), task.id(), values);
     }
 
-    /** How many a month the table gives it, once it is registered. */
+    /** Grants the registration and returns the monthly invoice quota from the decision table. */
     private String invoices(String number) {
         complete("registrar", number, Map.of("registrarDecision", "grant"));
         return engine.cases().view(actor("founder"), number).fields().stream()

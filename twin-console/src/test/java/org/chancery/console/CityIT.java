@@ -40,7 +40,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the operations room does. {@link CityPicturesIT} shows how it looks, {@link CityFramesIT} how fast it draws. */
+/**
+ * Tests the behaviour of the operations room. {@link CityPicturesIT} covers its appearance and {@link CityFramesIT} its
+ * rendering speed.
+ */
 @Tag(Suite.BROWSER)
 class CityIT extends StagedRoom {
 
@@ -64,7 +67,7 @@ class CityIT extends StagedRoom {
 
     private void withoutWebGlAndByKeysAlone_fromADistrictToTheProofOfAReading() {
         city.refuse(jam.caseNumber().orElseThrow());
-        city.pass(Duration.ofMinutes(1)); // after which the main ledger vouches for the readings
+        city.pass(Duration.ofMinutes(1)); // so that the readings are anchored in the main ledger
         Page page = desk("city");
         assertThat(page.locator("city-stage")).containsText("The map cannot be drawn here");
         assertThat(page.locator(".city-panel")).hasCount(0);
@@ -174,7 +177,7 @@ class CityIT extends StagedRoom {
                 .id();
         Page page = desk("city?entity=" + meter);
         assertThat(page.locator("#city-accesses")).containsText("No case has read it");
-        // of a rule that the twin does not know, so that it neither opens a case nor clears it
+        // uses a rule unknown to the twin, so the twin neither opens a case nor clears the alert
         String id = city.room()
                 .alerts()
                 .raise(
@@ -358,7 +361,7 @@ class CityIT extends StagedRoom {
         await().atMost(PATIENCE)
                 .until(() ->
                         city.room().alerts().alert(ControlRoom.TWIN, stuck.id()).state() == Alerts.State.CLEARED);
-        city.pass(Duration.ofMinutes(3)); // the case looks at the readings after seventy
+        city.pass(Duration.ofMinutes(3)); // the case checks the readings after 70 minutes
         await().atMost(PATIENCE).until(() -> !city.room().dispatch().effects(1).isEmpty());
         Page anybody = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
         opened.add(anybody);
@@ -369,7 +372,9 @@ class CityIT extends StagedRoom {
         gallery.picture(anybody, "city-effects");
     }
 
-    /** An operator's browser without WebGL, which stays open: to load the console and to draw cost more than all else. */
+    /**
+     * Navigates a shared operator page without WebGL, because loading the console and rendering dominate the run time.
+     */
     private static Page desk(String address) {
         if (desk == null) {
             desk = withoutWebGl();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Suite.ACCESSIBILITY)
 class CityPicturesIT extends StagedRoom {
 
-    /** Each look in one light; between them the languages have both. */
+    /** One colour scheme per language, so that both schemes are covered. */
     private static final Map<String, ColorScheme> LIGHTS = Map.of("en", ColorScheme.DARK, "zh-CN", ColorScheme.LIGHT);
 
     private static final String DRAWN = """
@@ -93,7 +93,7 @@ class CityPicturesIT extends StagedRoom {
         page.locator("#city-reported").waitFor();
         picture(page, language + "-device");
         page.locator("#city-reported .city-told a").first().click();
-        city.pass(Duration.ofMinutes(1)); // after which the main ledger vouches for it
+        city.pass(Duration.ofMinutes(1)); // so that the reading is anchored in the main ledger
         city.report(0, 1);
         page.locator("#city-proof").waitFor();
         picture(page, language + "-proof");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
-/** The clock on the screens of clerk, applicant and supervisor, in a week of November 2026. */
+/** Tests the legal clock on the clerk's, applicant's and supervisor's screens, over a week in November 2026. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class ClockIT {
@@ -36,7 +36,7 @@ class ClockIT {
 
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
 
-    /** In the place of the machine's clock. */
+    /** Replaces the system clock. */
     static class SetTime {
         @Bean
         Clock clock() {
@@ -127,7 +127,7 @@ class ClockIT {
         gallery.look(head, "deadlines", "zh-CN");
     }
 
-    /** Colour never speaks alone. */
+    /** Status must never be conveyed by colour alone. */
     private static void hasIcon(Locator tag, String icon) {
         assertThat(tag).hasAttribute("data-icon", icon);
         assertThat(tag).hasCSS("--icon", Pattern.compile("svg"));

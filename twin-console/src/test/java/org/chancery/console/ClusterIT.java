@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code ./chancery cluster 3}: the leader dies under people's hands, and a node comes and goes by order of two. */
+/**
+ * Tests {@code ./chancery cluster 3}: the leader fails while users are working, and two administrators add and remove a
+ * node.
+ */
 @Requires({Tool.CHROMIUM, Tool.PROCFS})
 @Tag(Suite.CLUSTER)
 class ClusterIT {
@@ -43,15 +46,15 @@ class ClusterIT {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Of a machine that is busy with the nodes that are left, and starts the killed one again. */
+    /** Allows for a machine that is running the surviving nodes while it restarts the killed one. */
     private static final Duration SECONDS = Duration.ofSeconds(30);
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** Of the field that is not left. */
+    /** The text of the field that still has the focus. */
     private static final String UNFINISHED = "示范路88号三层";
 
-    /** Remembers, through all loadings of the page, what nobody should have seen. */
+    /** Records any error shown to the user, across page reloads. */
     private static final String WATCH = """
             new MutationObserver(() => {
               const error = document.querySelector('.v-system-error, .notice-problem, .error-summary');
@@ -65,10 +68,10 @@ class ClusterIT {
     private static LocalCluster cluster;
     private static ClusterLead lead;
 
-    /** At the common address. */
+    /** Connects through the load balancer. */
     private static Office office;
 
-    /** At node 2. */
+    /** Connects to node 2. */
     private static Office second;
 
     @BeforeAll
@@ -96,14 +99,14 @@ class ClusterIT {
         theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval();
     }
 
-    /** One death serves both: that of the leader, at which one person types, while another one sends at a standby. */
+    /** One leader failure covers two cases: a user typing on the leader, and another submitting on a standby. */
     private void whenTheLeaderDiesNobodyLosesWhatWasTypedOrSeesAnError() throws Exception {
-        lead.moveTo(1); // to which the common address leads first
+        lead.moveTo(1); // the node that the load balancer routes to first
         Page atLeader = filledIn(office);
         Page atStandby = filledIn(second);
         FormJs sent = new FormJs(atStandby).text("companyName", "乌鲁木齐红柳软件有限公司");
         new FormJs(atLeader).text("address", UNFINISHED);
-        atLeader.waitForFunction( // form-js tells of a text once the keys have rested for 0.3 s
+        atLeader.waitForFunction( // form-js reports a text change after a 0.3 s debounce
                 "text => Object.values(sessionStorage).some(kept => kept.includes(text))", UNFINISHED);
         picture(atLeader, "failover-1-typed");
 
@@ -112,7 +115,7 @@ class ClusterIT {
                 .as("only the death of its node loads the page anew")
                 .isEqualTo(true);
         assertThat(atLeader.locator(":focus")).hasValue(UNFINISHED);
-        cluster.signal(1, "STOP"); // so that it cannot answer what is sent before it dies
+        cluster.signal(1, "STOP"); // so that it cannot respond to the submission before it is killed
         try {
             sent.send();
         } finally {
@@ -132,7 +135,7 @@ class ClusterIT {
         picture(atLeader, "failover-3-filed");
     }
 
-    /** The founder's application, ready to be sent, on a page that is watched. */
+    /** Returns a page with the founder's application ready to submit and the error observer installed. */
     private static Page filledIn(Office at) {
         Page founder = at.person("founder");
         founder.addInitScript(WATCH);
@@ -155,7 +158,7 @@ class ClusterIT {
         assertThat(founder.locator("input[id*=c-address]")).hasValue(UNFINISHED);
     }
 
-    /** With no error on the way, and nothing left in the browser of what was typed. */
+    /** Also asserts that no error was shown and that no input remains in browser storage. */
     private static void awaitFiled(Page founder) {
         founder.waitForFunction(
                 "() => document.querySelector('.confirmation .case-number') || sessionStorage.getItem('seen')");
@@ -165,7 +168,7 @@ class ClusterIT {
                 .isEqualTo(0);
     }
 
-    /** The task is of a case that was filed above. */
+    /** Uses a task from a case submitted in the previous step. */
     private void whatIsPostedAtOneStandbyIsReadAtTheOther() throws Exception {
         cluster.awaitNode(1);
         List<Integer> standbys = lead.standbys();
@@ -184,7 +187,7 @@ class ClusterIT {
                 .isTrue();
     }
 
-    /** Both wait for longer than a standby lets its leader be silent before it looks whether that still leads. */
+    /** Both polls last longer than a standby waits for a response before it rechecks leadership. */
     private void aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther() throws Exception {
         cluster.awaitNode(1);
         List<Integer> standbys = lead.standbys();
@@ -220,7 +223,7 @@ class ClusterIT {
         }
     }
 
-    /** The lock is short, since an election may lose the answer that tells of it. */
+    /** Uses a short lock, since the response may be lost in an election. */
     private static JsonNode fetched(int node, String topic, int millis) throws Exception {
         String asked = """
                 {"workerId":"patient","maxTasks":1,"asyncResponseTimeout":%d,
@@ -255,7 +258,7 @@ class ClusterIT {
                 .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
     }
 
-    /** Asks again only where the node says so, as it does during an election. */
+    /** Retries only when the node's status code calls for it, as during an election. */
     private static HttpResponse<String> answer(HttpRequest.Builder request) throws Exception {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -268,7 +271,7 @@ class ClusterIT {
         }
     }
 
-    /** One administrator on the page of node 1, another one with the command at node 2. */
+    /** One administrator uses the console on node 1, the other the CLI against node 2. */
     private void aNewNodeJoinsOnceTwoAdministratorsHaveOrderedIt() throws Exception {
         cluster.awaitNode(1);
         Path fourth = data.resolve("node-4");
@@ -316,14 +319,14 @@ class ClusterIT {
             assertThat(first.complaints).isEmpty();
         }
         try (Office newest = Office.at(cluster.port + 4)) {
-            Page other = newest.person("admin2"); // who is known here, too
+            Page other = newest.person("admin2"); // the account also exists on the new node
             other.navigate("nodes");
             assertThat(other.locator(".finding")).containsText("voter-4");
         }
         assertThat(gallery.findings()).isEmpty();
     }
 
-    /** The other way round: the page of node 2, the command at node 1; and of the node that joined above. */
+    /** Uses the console on node 2 and the CLI against node 1, to change the node added in the previous step. */
     private void theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval() {
         Page admin = second.person("admin");
         admin.navigate("nodes");
@@ -361,7 +364,9 @@ class ClusterIT {
         return page.locator(".finding").filter(new Locator.FilterOptions().setHasText("指令 " + number + "："));
     }
 
-    /** What {@code ./chancery nodes} says to the second administrator at node 1, which must have done it. */
+    /**
+     * Runs {@code ./chancery nodes} as the second administrator against node 1, asserts success and returns the output.
+     */
     private static String command(String... order) {
         CommandRun run = CommandRun.nodes(cluster.address(1, "").toString(), "admin2", Office.PASSWORD, order);
         assertThat(run.exit()).as(run.text()).isZero();

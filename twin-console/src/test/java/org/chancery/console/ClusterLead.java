@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Who leads a {@link LocalCluster} of three, as the nodes tell whoever monitors them. */
+/** Finds the leader of a three-node {@link LocalCluster} through the monitoring endpoints. */
 record ClusterLead(LocalCluster cluster, HttpClient http) {
 
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final Pattern LEADS = Pattern.compile("(?m)^chancery_leader(?!.*shard=)(\\{.*})? 1");
 
-    /** No command moves the lead, so any other leader is frozen until it has a successor. */
+    /** No command transfers leadership, so any other leader is suspended until it has a successor. */
     void moveTo(int wanted) throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.multipliedBy(3).toNanos();
         for (int leader = among(NODES); leader != wanted; leader = among(NODES)) {
@@ -41,7 +41,7 @@ record ClusterLead(LocalCluster cluster, HttpClient http) {
         return NODES.stream().filter(other -> other != node).toList();
     }
 
-    /** Once all of these are ready, and just one of them leads. */
+    /** Waits until all these nodes are ready and exactly one is the leader, and returns it. */
     private int among(List<Integer> nodes) throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {

@@ -4,12 +4,12 @@ import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.util.List;
 
-/** The errors against WCAG AA that pa11y would report of a page: those of its runner, HTML_CodeSniffer. */
+/** Finds the WCAG AA errors that pa11y would report for a page, using its runner, HTML_CodeSniffer. */
 final class CodeSniffer {
 
     /**
-     * Left out is what it takes for errors since it reads markup alone: elements that nobody is shown, the two forms whose
-     * button stands beside them, and the autocomplete that Vaadin's fields hand on to their inputs.
+     * Ignores false positives caused by reading only markup: hidden elements, the two forms whose button is outside
+     * them, and the autocomplete attribute that Vaadin fields pass to their inputs.
      */
     private static final String RUN = """
             async () => {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The screen of devices, before a real engine, journal and broker. */
+/** Tests the devices screen against a real engine, journal and broker. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class DevicesIT {
@@ -56,7 +56,7 @@ class DevicesIT {
     private static Office office;
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
 
-    /** A lamp reports once, and then with a clock that is an hour ahead. */
+    /** A lamp sends one normal report and one with a timestamp an hour ahead. */
     @BeforeAll
     static void open() throws InterruptedException {
         System.setProperty("chancery.city.enabled", "true");
@@ -202,7 +202,11 @@ class DevicesIT {
         assertThat(officer.locator(".erasure-persons")).not().containsText(Pattern.compile("applicant|Stuck"));
     }
 
-    /** The meter reports, and the inspector of its case sees that it is stuck. @return the case's number */
+    /**
+     * Records a meter reading, opens a case, and checks that the inspector sees the meter as stuck.
+     *
+     * @return the case number
+     */
     private String inspected(ControlRoom room) throws InterruptedException {
         Instant now = office.part(Clock.class).instant();
         office.part(TwinNode.class)
@@ -227,7 +231,7 @@ class DevicesIT {
         return number;
     }
 
-    /** What {@code ./chancery verify} says. */
+    /** Returns the output of {@code ./chancery verify}. */
     private static String verified(Path receipt) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The organisation, a substitution, handing over and four eyes, as people meet them. */
+/** Browser tests for the organisation chart, substitution, task handover and the four-eyes rule. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class DutiesIT {

@@ -3,7 +3,7 @@ package org.chancery.console;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 
-/** What an analyst does in the editors of decisions and forms, on the screen {@code workbench/edit}. */
+/** Page object for the decision and form editors at {@code workbench/edit}. */
 final class Editing {
 
     private Editing() {}
@@ -24,7 +24,7 @@ final class Editing {
         place.locator(".cm-content").fill(feel);
     }
 
-    /** A line of text that is not personal, below the field with this id. */
+    /** Adds a non-personal text field below the field with this id. */
     static void addField(Page page, String below, String key, String chinese, String english) {
         page.locator(".form-canvas .fjs-element[data-id='" + below + "']").click();
         page.locator("[data-add='textfield']").click();

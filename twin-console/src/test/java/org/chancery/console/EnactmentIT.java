@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.annotation.Bean;
 
-/** P01 is changed by two persons, for next Monday; and by nobody alone. */
+/** Two users release a business registration change for next Monday; a single user cannot. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class EnactmentIT {
@@ -47,7 +47,7 @@ class EnactmentIT {
     private static final Instant MONDAY_IN_SHANGHAI = Instant.parse("2026-11-29T16:00:00Z");
     private static final SetClock CLOCK = new SetClock(WEDNESDAY);
 
-    /** Reads alike in both languages. */
+    /** The same in both languages. */
     private static final String GROUND = "SAMR 2026/52 §3";
 
     private static Office office;
@@ -78,7 +78,7 @@ class EnactmentIT {
         assertThat(gallery.findings()).isEmpty();
     }
 
-    /** Gives another id to the step at which a case stands; one scenario is kept. */
+    /** Creates a draft that changes the id of the step where a case is waiting, and keeps one scenario. */
     private static String draft() {
         Drafts drafts = office.part(Engine.class).workbench().drafts();
         Actor analyst = FiledCase.actor(office, "analyst");
@@ -141,7 +141,7 @@ class EnactmentIT {
         assertThat(monday.path("receipt").asText()).contains(monday.findValuesAsText("sha256"));
     }
 
-    /** Not of P01, which takes one change at a time. */
+    /** Uses the rating service, because business registration allows only one pending change at a time. */
     @Test
     void aProposalIsWithdrawnReturnedAndRevoked() {
         Drafts drafts = office.part(Engine.class).workbench().drafts();
@@ -210,7 +210,7 @@ class EnactmentIT {
         auditor.locator("#in-force-day").fill("2020-01-01");
         auditor.locator("#in-force-ask").click();
         assertThat(auditor.locator(".screen .notice")).containsText("No version was in force then");
-        office.complaints.clear(); // the clerk's page that was not found
+        office.complaints.clear(); // expected: the clerk's not-found page
     }
 
     private static HttpRequest.Builder rest(String person, String path) {

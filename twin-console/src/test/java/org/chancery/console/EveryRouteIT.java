@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Every route in a busy office, in both languages, before the {@link Gallery} and the {@link CodeSniffer}; with {@code
- * -Dchancery.routes=city,devices} only those.
+ * Checks every route with sample data, in both languages, using {@link Gallery} and {@link CodeSniffer}. Select routes
+ * with {@code -Dchancery.routes=city,devices}.
  */
 @Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.ACCESSIBILITY)
@@ -35,8 +35,8 @@ class EveryRouteIT {
     private static final String DIAGRAM = ".djs-element";
 
     /**
-     * @param rest of the address, after the route
-     * @param content what has to be seen: an empty screen breaks few rules
+     * @param rest the part of the URL after the route
+     * @param content a selector that must be visible, since an empty screen violates few rules
      */
     private record Visit(String person, String route, String rest, String content) {}
 
@@ -51,7 +51,7 @@ class EveryRouteIT {
                 new Visit(NOBODY, "login", "", ".demo"),
                 new Visit(NOBODY, "verify", "", ".drop"),
                 new Visit(NOBODY, "ratings", "", ROW),
-                new Visit(NOBODY, "city/effects", "", ".effects .empty"), // this office has no city; CityIT's has
+                new Visit(NOBODY, "city/effects", "", ".effects .empty"), // the city is disabled here; see CityDashboardIT
                 new Visit("founder", "apply", "", ".services a"),
                 new Visit("founder", "apply/form", "/est", "chancery-form form"),
                 new Visit("founder", "applied", "/" + busy.examined, ".confirmation"),
@@ -88,7 +88,7 @@ class EveryRouteIT {
                 new Visit("admin", "ledger", "", ROW),
                 new Visit("admin", "audit", "", ".screen > .primary"),
                 new Visit("admin", "sign-ins", "", ROW),
-                new Visit("admin", "nodes", "", ".rows, .empty"), // ClusterIT has the nodes that fill it
+                new Visit("admin", "nodes", "", ".rows, .empty"), // ClusterIT covers this screen with data
                 new Visit("admin", "city", "", ".screen .empty"),
                 new Visit("admin", "devices", "", ".devices .notice"),
                 new Visit("admin", "shards", "", ROW));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures, and the frame that all screens hang in: its keys and its large type. */
+/** Tests the report screens, and the main layout's keyboard shortcuts and large text mode. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class FiguresIT {
@@ -39,7 +39,7 @@ class FiguresIT {
     private static Office office;
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
 
-    /** The second version of P01 gives the registrar a millisecond, which nobody keeps. */
+    /** Version 2 of business registration gives the registrar a 1 ms target, which is always missed. */
     @BeforeAll
     static void open() {
         office = new Office(data);

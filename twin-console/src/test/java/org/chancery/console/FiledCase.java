@@ -9,14 +9,14 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks.Task;
 import org.chancery.engine.trial.Insistence;
 
-/** A case of P01 brought to where screens have most to show, by its people and without their screens. */
+/** A business registration case, advanced through the engine API to a state where screens have most to show. */
 public record FiledCase(String number) {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
 
     static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
 
-    /** By person, what the six offices enter after the registrar. */
+    /** The values that the six departments enter after the registrar, by user name. */
     static final Map<String, Map<String, Object>> APPROVALS = Map.of(
             "seal", Map.of("sealOutcome", "approve"),
             "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
@@ -25,7 +25,7 @@ public record FiledCase(String number) {
             "fund", Map.of("hpfOutcome", "approve"),
             "bank", Map.of("bankOutcome", "approve"));
 
-    /** The founder's application as entered; all people and firms are made up. */
+    /** Returns the founder's application form; all people and companies are fictitious. */
     public static Map<String, Object> application(String company) {
         return Map.ofEntries(
                 Map.entry("companyName", company),
@@ -63,7 +63,7 @@ public record FiledCase(String number) {
                                 "40"))));
     }
 
-    /** Registered; the bank rejected and has to make good, the other five still work. */
+    /** Creates a registered case that the bank has rejected and must remedy; the other five tasks are still open. */
     static FiledCase rejectedByTheBank(Office office) {
         String number = file(office, COMPANY);
         complete(office, "registrar", number, Map.of("registrarDecision", "grant"));
@@ -75,7 +75,7 @@ public record FiledCase(String number) {
         return new FiledCase(number);
     }
 
-    /** The registrar refused it. */
+    /** Creates a case that the registrar has refused. */
     static FiledCase refused(Office office) {
         String number = file(office, "乌鲁木齐红柳软件有限公司");
         complete(
@@ -86,7 +86,7 @@ public record FiledCase(String number) {
         return new FiledCase(number);
     }
 
-    /** The founder's application for this company, filed once however often it is asked for. */
+    /** Submits the founder's application for this company. Idempotent. */
     static String file(Office office, String company) {
         Engine engine = office.part(Engine.class);
         Actor founder = actor(office, "founder");

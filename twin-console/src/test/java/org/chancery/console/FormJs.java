@@ -4,10 +4,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.Map;
 
-/**
- * Fills in a form-js form that may be sent, as a person does. Fields are named by their key, choices by what is read on
- * the screen.
- */
+/** Fills in a submittable form-js form as a user would. Fields are identified by key, options by their label. */
 final class FormJs {
 
     private final Page page;
@@ -29,7 +26,7 @@ final class FormJs {
         return this;
     }
 
-    /** Opens a select and takes the option that reads exactly so. */
+    /** Opens a select and picks the option with exactly this label. */
     FormJs choose(String key, String option) {
         Locator field = page.locator(".form-panel chancery-form .fjs-form-field-select")
                 .filter(new Locator.FilterOptions().setHas(page.locator("[id*='c-" + key + "']")));
@@ -47,7 +44,7 @@ final class FormJs {
         return this;
     }
 
-    /** Sends until the answer is seen, again where the screen says to try again. */
+    /** Submits until the expected element appears, retrying when the screen asks for it. */
     void sendUntil(Locator answer) {
         Patiently.until(page, this::send, answer);
     }

@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Looks at a page as people see it: on a desk's screen, a wide one and a phone, light and dark, and notes what nobody
- * should have to see. With {@code -Dchancery.screenshots} it saves a screenshot of each combination, and checks every
- * accessibility rule in each.
+ * Checks a page at desktop, wide and phone widths, in light and dark mode, and records visible defects. With
+ * {@code -Dchancery.screenshots} it saves a screenshot of each combination, and checks every accessibility rule in
+ * each.
  */
 public final class Gallery {
 
@@ -31,7 +31,7 @@ public final class Gallery {
     /** Whether tests save screenshots. */
     public static final boolean SCREENSHOTS = Boolean.getBoolean("chancery.screenshots");
 
-    /** Written by people or named in Chinese wherever they stand; all else must be in the reader's language. */
+    /** User input and names that are never translated; all other text must be in the reader's language. */
     private static final List<String> ENTERED = List.of(
             FiledCase.COMPANY,
             "示范路88号",
@@ -68,8 +68,8 @@ public final class Gallery {
     }
 
     /**
-     * @param name what the page shows, for the file's name
-     * @param language in which the page should speak
+     * @param name the page's name, used in file names
+     * @param language the expected language of the page
      */
     void look(Page page, String name, String language) {
         words(page, name, language);
@@ -79,7 +79,7 @@ public final class Gallery {
         page.setViewportSize(DESK, HEIGHT);
     }
 
-    /** The wide screen has the desk's layout, and in the dark nothing but colours differs: no rule is asked twice. */
+    /** Skips redundant checks: the wide layout equals the desktop one, and dark mode changes only colours. */
     private void look(Page page, String name, int width) {
         page.setViewportSize(width, HEIGHT);
         // The layout shows or hides its drawer in the frame after a resize. Before that, the content has the wrong
@@ -102,7 +102,7 @@ public final class Gallery {
         Axe.broken(page).forEach(rule -> findings.add(name + "-light: " + rule));
     }
 
-    /** Vaadin's parts fade from one colour to the other, and halfway they have no contrast. */
+    /** Waits for Vaadin's colour transitions, because contrast is too low halfway through them. */
     private static void light(Page page, ColorScheme scheme) {
         page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(scheme));
         page.evaluate("""
@@ -126,7 +126,7 @@ public final class Gallery {
         page.screenshot(options);
     }
 
-    /** A key that has no text is shown in its place, and begins as some key does that has one. */
+    /** An untranslated message key is displayed as is, and is recognised by the prefix it shares with known keys. */
     private static String beginningsOfKeys() {
         return Stream.of("org.chancery.console.messages", "org.chancery.engine.messages")
                 .flatMap(bundle -> ResourceBundle.getBundle(bundle, Locale.ENGLISH).keySet().stream())
@@ -135,7 +135,7 @@ public final class Gallery {
                 .collect(Collectors.joining("|"));
     }
 
-    /** So tall that all of it is seen at once; the layout scrolls inside the window. */
+    /** Returns a viewport height that shows the whole page, since the layout scrolls inside the window. */
     private static int height(Page page) {
         Object tall = page.evaluate("""
                 Math.ceil(Math.max(document.documentElement.scrollHeight,
@@ -155,7 +155,7 @@ public final class Gallery {
     }
 
     private void words(Page page, String name, String language) {
-        // what is read on the screen and what is read aloud; not what people or programs wrote
+        // visible and screen reader text, excluding content from users or API clients
         String said = (String) page.evaluate("""
                 () => {
                   const said = [document.title];

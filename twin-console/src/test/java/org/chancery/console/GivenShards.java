@@ -8,7 +8,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Shards;
 
-/** Shards as a test names them; all cases are the main one's. */
+/** A fixed list of shards; all cases belong to the main shard. */
 public record GivenShards(List<Shard> all) implements Shards {
 
     public static Shards only(Engine main) {

@@ -34,7 +34,7 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
-/** A morning at the registry's inbox; pictures are left in target/screens. */
+/** Browser tests for the registry's inbox. Screenshots are saved in target/screens. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class InboxBrowserIT {
@@ -219,7 +219,7 @@ class InboxBrowserIT {
         lists(clerk, "乌鲁木齐白桦软件有限公司");
     }
 
-    /** Files a case whose task the registrar holds, due in so many days. */
+    /** Creates a case whose task is claimed by the registrar and due in the given number of days. */
     private static void held(String company, String division, String address, int days) {
         String number = file(company, Map.of("division", division, "address", address));
         Actor registrar = FiledCase.actor(office, "registrar");

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bottlenecks, variants, event logs and the documentation of P01. The logs are left in {@code target/logs}. */
+/**
+ * Tests bottlenecks, variants, event logs and documentation for business registration. The logs are saved in
+ * {@code target/logs}.
+ */
 @Requires({Tool.CHROMIUM, Tool.CHINESE_FONT})
 @Tag(Suite.BROWSER)
 class InsightIT {

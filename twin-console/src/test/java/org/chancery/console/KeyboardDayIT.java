@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A day at the registry by {@link Keys} alone: the page is only read, and the one file goes to a chooser that a key opened. */
+/**
+ * Performs a day's registry work using only {@link Keys}. The page is otherwise only read, except that one file is
+ * passed to a file chooser opened by a key.
+ */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.ACCESSIBILITY)
 class KeyboardDayIT {
@@ -37,7 +40,7 @@ class KeyboardDayIT {
                     .forEach(company -> FiledCase.file(office, company));
             page = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
             keys = new Keys(page);
-            page.onFileChooser(chooser -> {}); // listened for in good time: a key is faster than the asking
+            page.onFileChooser(chooser -> {}); // register early: a key press can outrun the subscription
             page.navigate("login");
             logsIn("registrar");
             takesTheNextTask();
@@ -85,7 +88,7 @@ class KeyboardDayIT {
         page.locator(NOTE_FIELD).waitFor();
         keys.press("Control+Alt+f").tabTo(NOTE_FIELD).type(NOTE);
         keys.enter("chancery-draft button", "chancery-draft[data-state=saved]");
-        page.evaluate("sessionStorage.clear()"); // or the tab would remember what the server has not got
+        page.evaluate("sessionStorage.clear()"); // otherwise the tab would restore input that the server never saved
         page.reload();
         arrives(NOTE_FIELD);
         assertThat(page.locator(NOTE_FIELD)).hasValue(NOTE);
@@ -99,7 +102,7 @@ class KeyboardDayIT {
         keys.enter("chancery-upload button", ".documents .papers a:text('lease.pdf')");
     }
 
-    /** She forgets the decision first, and the summary of errors leads her to it. */
+    /** Omits the decision at first, and follows the error summary to that field. */
     private void completes() {
         sends();
         assertThat(page.locator(".error-summary")).isFocused();

@@ -8,13 +8,13 @@ import com.microsoft.playwright.TimeoutError;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A person who has a keyboard and nothing else, and after every key has to see where the focus is. */
+/** Simulates a keyboard-only user, and asserts after every key that the focus is visible. */
 final class Keys {
 
-    /** Whatever is further away needs a shortcut. */
+    /** Anything further away needs a shortcut. */
     private static final int MOST_PRESSES = 8;
 
-    /** In the window, under nothing else, and ringed. A field of form-js is seen as its frame. */
+    /** The element is in the viewport, unobscured and has a focus ring. For a form-js field, its frame is checked. */
     private static final String FOCUS_IS_SEEN = """
             () => {
               const focused = document.activeElement.closest('.fjs-input-group') ?? document.activeElement;
@@ -42,7 +42,7 @@ final class Keys {
         return seesTheFocus();
     }
 
-    /** Presses the key until the focus is there. */
+    /** Presses the key until the element has the focus. */
     Keys reach(String selector, String key) {
         Locator wanted = page.locator(selector);
         wanted.first().waitFor();
@@ -60,7 +60,7 @@ final class Keys {
         return reach(selector, "Tab");
     }
 
-    /** Presses the button, again where the ledger could not record, and reads the answer. */
+    /** Presses the button, retrying if the ledger could not commit, and waits for the expected element. */
     Keys enter(String button, String answer) {
         Patiently.until(page, () -> tabTo(button).page.keyboard().press("Enter"), page.locator(answer));
         assertThat(page.locator(answer).first()).isVisible();

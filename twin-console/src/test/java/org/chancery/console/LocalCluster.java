@@ -28,7 +28,7 @@ import org.chancery.console.access.Account;
 import org.chancery.console.access.Accounts;
 import org.chancery.ledger.Cluster;
 
-/** {@code ./chancery cluster N} as its user has it: processes, and ports that lie beside each other. */
+/** Runs {@code ./chancery cluster N} as a user would: separate processes on consecutive ports. */
 final class LocalCluster implements AutoCloseable {
 
     /** The account that fetches the topics {@code it-…}. */
@@ -36,7 +36,7 @@ final class LocalCluster implements AutoCloseable {
 
     private static final int PORTS = 6;
 
-    /** Of the common address; node N answers at the Nth behind it. */
+    /** The load balancer's port; node N listens on this port plus N. */
     final int port = freePorts();
 
     private final Path folder;
@@ -57,7 +57,10 @@ final class LocalCluster implements AutoCloseable {
         awaitLine("cluster", "nodes are ready");
     }
 
-    /** The demo has none. Between the founding and the nodes' reading of their accounts, which is many seconds later. */
+    /**
+     * Adds a worker account, which the demo lacks. Runs after cluster creation and many seconds before the nodes read
+     * their accounts.
+     */
     private void addWorker(int nodes) {
         await("the founding").atMost(Duration.ofMinutes(5)).until(() -> Cluster.isNode(node(1)) || !cluster.isAlive());
         for (int node = 1; node <= nodes; node++) {
@@ -78,7 +81,7 @@ final class LocalCluster implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + (port + node) + path);
     }
 
-    /** A node that {@code cluster} does not start. */
+    /** Starts a node that {@code cluster} does not manage. */
     void run(int number, Path data) throws IOException {
         start(
                 "node-" + number,
@@ -90,7 +93,7 @@ final class LocalCluster implements AutoCloseable {
         awaitLine("node-" + number, "Chancery is ready");
     }
 
-    /** @param name under which its output is kept */
+    /** @param name the name under which the output is saved */
     Process start(String name, Map<String, String> environment, Class<?> main, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -112,7 +115,7 @@ final class LocalCluster implements AutoCloseable {
         return process;
     }
 
-    /** The build's {@code test.keys} and {@code test.pages}; the command hands them on to its nodes. */
+    /** Returns the build's {@code test.keys} and {@code test.pages} options, which the command passes to its nodes. */
     private static List<String> buildSettings() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(setting -> setting.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*"))
@@ -142,7 +145,7 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** As the machine's failure would. */
+    /** Kills the node, simulating a machine failure. */
     void kill(int node) throws IOException {
         assertThat(process(node).destroyForcibly()).isTrue();
     }
@@ -154,7 +157,7 @@ final class LocalCluster implements AutoCloseable {
 
     private ProcessHandle process(int node) throws IOException {
         for (ProcessHandle child : cluster.children().toList()) {
-            // the handle itself does not tell arguments as long as these
+            // ProcessHandle does not report command lines this long
             String command = Files.readString(Path.of("/proc", String.valueOf(child.pid()), "cmdline"));
             if (command.contains("--server.port=" + (port + node))) {
                 return child;
@@ -163,7 +166,7 @@ final class LocalCluster implements AutoCloseable {
         throw new AssertionError("node " + node + " does not run");
     }
 
-    /** After it was killed, and started again. */
+    /** Waits until a killed node has restarted. */
     void awaitNode(int node) {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (true) {
@@ -177,7 +180,7 @@ final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Below those that the command draws for its voters, and above those of other JVMs' {@code TrialPorts}. */
+    /** Picks ports below the command's range for voters and above the range used by other test JVMs. */
     private static int freePorts() {
         while (true) {
             int first = ThreadLocalRandom.current().nextInt(18_000, 19_900);

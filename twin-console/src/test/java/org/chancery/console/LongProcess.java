@@ -1,13 +1,13 @@
 package org.chancery.console;
 
-/** A process of any size, laid out in rows. */
+/** Generates a process of any size, laid out in rows. */
 final class LongProcess {
 
     private static final int IN_A_ROW = 25;
 
     private LongProcess() {}
 
-    /** So many tasks, {@code t0} and on, and a flow from each to the next. */
+    /** Returns a sequence of this many tasks, with ids starting at {@code t0}. */
     static String of(int tasks) {
         StringBuilder steps = new StringBuilder();
         StringBuilder shapes = new StringBuilder();

@@ -17,8 +17,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A node whose leader lies: between engine and quorum it changes what a record tells before anybody holds it. There is
- * nothing like it in the product; it stands in for the product's engine in tests alone.
+ * Simulates a malicious leader that alters records between the engine and the quorum, before they are stored. Replaces
+ * the engine bean in tests only; the product has no such hook.
  */
 final class LyingLeader {
 
@@ -26,7 +26,7 @@ final class LyingLeader {
 
     private final AtomicReference<Optional<Lie>> next = new AtomicReference<>(Optional.empty());
 
-    /** A change to the next record that is meant. */
+    /** A change to apply to the next matching record. */
     private record Lie(Predicate<ObjectNode> meant, Consumer<ObjectNode> change) {}
 
     @Bean
@@ -60,12 +60,12 @@ final class LyingLeader {
         return new Entry(entry.id(), JSON.writeValueAsBytes(record), entry.privatePart());
     }
 
-    /** From now on waits for a record with such a step at an element, and changes that record. */
+    /** Alters the next record that has a transition of this type at this element. */
     void lieAbout(String type, String element, Consumer<ObjectNode> change) {
         next.set(Optional.of(new Lie(record -> step(record, type, element).isPresent(), change)));
     }
 
-    /** Whether the lie was told. */
+    /** Returns true once the pending change has been applied. */
     boolean isTold() {
         return next.get().isEmpty();
     }

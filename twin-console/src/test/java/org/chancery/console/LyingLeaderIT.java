@@ -47,8 +47,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A running node whose leader commits what is unlawful: each witness says exactly what, the case's page shows it, and
- * the case is not sealed before two persons have recorded it. Pictures are left in target/screens.
+ * Runs a node whose leader commits non-conformant records. Each witness reports the exact deviation, the case page
+ * shows it, and the case is not certified until two users have recorded it. Screenshots are saved in target/screens.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.FAULTS)
@@ -116,8 +116,8 @@ class LyingLeaderIT {
     }
 
     /**
-     * What both witnesses have signed about this element, in the words that they signed, once each has said this of it. Their
-     * statements about the log come in their own time: a case's state and its certificates may be ahead of them.
+     * Waits until both witnesses have signed the expected finding for this element, and returns the signed reasons.
+     * Their log statements are asynchronous and may lag behind a case's state and certificates.
      */
     private static List<String> signed(String element, String awaited) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
@@ -135,7 +135,7 @@ class LyingLeaderIT {
         return each.getFirst();
     }
 
-    /** Of each witness that has made a statement. */
+    /** Returns the deviation reasons of each witness that has issued a statement. */
     private static List<List<String>> reasons(String element) {
         return engine.ledger().witnesses().lawfulness().stream()
                 .map(said -> said.findings().stream()
@@ -194,11 +194,11 @@ class LyingLeaderIT {
     @Test
     void aLeaderThatSkipsAnApprovalIsNamedAndTheCaseIsNotSealedAtItsEnd() throws Exception {
         String number = FiledCase.file(office, "乌鲁木齐胡杨软件有限公司");
-        leader.lieAbout( // as if the case had gone on by itself
+        leader.lieAbout( // pretends that the case advanced without intervention
                 "modified",
                 "est",
                 record -> ((ArrayNode) record.get("transitions"))
-                        .remove(0)); // which stands before all that follows from it
+                        .remove(0)); // the modification precedes the transitions it causes
         PATIENT.act(() -> {
             EngineNode main = (EngineNode) office.part(Shards.class).engine(Shards.MAIN);
             var runtime = main.processEngine().getRuntimeService();
@@ -217,7 +217,7 @@ class LyingLeaderIT {
         page.locator("[data-seal=DEVIATED]").waitFor();
         assertThat(page.locator(".finding")).not().hasCount(0);
         assertThat(page.locator(".witnessed .mark-found")).hasCount(2);
-        assertThat(page.locator(".findings + .witnessed")) // what is signed moves nobody who writes above
+        assertThat(page.locator(".findings + .witnessed")) // placed below, so that new signatures do not shift the input fields
                 .containsText("deviations found: ");
         gallery.look(page, "seal-skipped", "en");
         nothingToMend();
@@ -248,7 +248,7 @@ class LyingLeaderIT {
         nothingToMend();
     }
 
-    /** Each department does its part, as if the registrar had granted the case. */
+    /** Completes each department's task, as if the registrar had granted the case. */
     private static void approveEverywhere(String number) {
         Map.of("seal", "seal", "social", "hrss", "medical", "nhsa", "fund", "hpf", "bank", "bank")
                 .forEach((person, step) ->
@@ -289,7 +289,7 @@ class LyingLeaderIT {
         aWitnessFromOutsideSaysTheSame(FLIPPED);
     }
 
-    /** It has nothing but what the node serves to anybody, and finds the lie by itself. */
+    /** The external witness uses only the node's public endpoints and detects the tampering on its own. */
     private void aWitnessFromOutsideSaysTheSame(String reason) throws IOException {
         office.awaitCheckpoint();
         int code = WitnessProcess.run(
@@ -422,7 +422,7 @@ class LyingLeaderIT {
         gallery.look(page, "page-recorded", "en");
     }
 
-    /** With nothing but the file, or with the page of the case, which calls steps by their names in both languages. */
+    /** Verifies the certificate file alone, or with the case page, which supplies step names in both languages. */
     private void anybodyChecksTheCertificates(Page page, String number, String title, String finding, Path... more)
             throws Exception {
         List<Path> files = new ArrayList<>(List.of(Files.writeString(
@@ -436,7 +436,7 @@ class LyingLeaderIT {
         assertThat(page.locator(".keys-from")).isVisible();
     }
 
-    /** Gives a ground for the first finding that has none yet. */
+    /** Enters a reason for the first finding that has none. */
     private static void propose(Page page, String ground) {
         var finding = page.locator(".finding:has(textarea):not(:has(.ground))").first();
         finding.locator("textarea").fill(ground);

@@ -8,10 +8,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import org.chancery.console.workbench.Tab;
 
-/** The process editor, as an analyst's hands work it. */
+/** Page object for the process editor. */
 record Modeler(Page page) {
 
-    /** @param element is selected, in the middle of the canvas; may be empty */
+    /** @param element the element to select and centre on the canvas; may be empty */
     void open(String draft, String file, String element) {
         page.navigate(Tab.EDIT.address(draft, "file", file, "element", element));
         awaitFile(file);
@@ -25,7 +25,7 @@ record Modeler(Page page) {
         return page.locator(".process-canvas .djs-element[data-element-id='" + element + "']");
     }
 
-    /** With the mouse, by so many pixels. */
+    /** Drags the element with the mouse by this many pixels. */
     void drag(String element, int right, int down) {
         BoundingBox box = shape(element).boundingBox();
         double x = box.x + box.width / 2;
@@ -53,7 +53,7 @@ record Modeler(Page page) {
         assertThat(shape(element)).hasCount(1);
     }
 
-    /** From one of our templates, after the selected step; it keeps the template's name, and is selected. */
+    /** Adds a step from a template after the selected one. The new step keeps the template's name and is selected. */
     void addStep(String template) {
         page.locator("[data-tool=step]").click();
         page.locator("[data-id='org.chancery." + template + "']").click();
@@ -65,7 +65,7 @@ record Modeler(Page page) {
         return page.locator(".process-properties [name='" + name + "']");
     }
 
-    /** Without waiting for the pause after which it saves by itself. */
+    /** Saves immediately, without waiting for autosave. */
     void save() {
         page.keyboard().press("Control+s");
         awaitState("saved");

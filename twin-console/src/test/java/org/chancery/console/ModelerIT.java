@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.annotation.Bean;
 
-/** The screen that edits a draft's files, with a process in it. It prints how long the modeler takes. */
+/** Tests the draft editor screen with a process file, and prints the modeler's timings. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.INTEROP)
 class ModelerIT {
@@ -55,7 +55,7 @@ class ModelerIT {
     private final Gallery gallery = new Gallery(Path.of("target", "screens"));
     private String draft;
 
-    /** The screens' saves are refused while {@link #NO_QUORUM} says so. */
+    /** Rejects saves from the screens while {@link #NO_QUORUM} is set. */
     static class Outage {
         @Bean
         static BeanPostProcessor outage() {
@@ -269,8 +269,9 @@ class ModelerIT {
     }
 
     /**
-     * With {@code -Dchancery.miwg=FOLDER} also for the reference models of the BPMN Model Interchange Working Group: clone
-     * {@code https://github.com/bpmn-miwg/bpmn-miwg-test-suite} outside this tree, and name its folder {@code Reference}.
+     * With {@code -Dchancery.miwg=DIRECTORY}, also covers the reference models of the BPMN Model Interchange Working
+     * Group: clone {@code https://github.com/bpmn-miwg/bpmn-miwg-test-suite} outside this tree and pass its
+     * {@code Reference} directory.
      */
     @Test
     void aModelIsSavedAsItWasOpenedButForWhatWasChanged() throws IOException {
@@ -307,7 +308,7 @@ class ModelerIT {
                 .allMatch(line -> line.matches(".*#(t262-shape|f26[23]-edge).*"));
     }
 
-    /** Without any change nothing would be written. */
+    /** Makes a trivial change first, because an unchanged file is not written. */
     private String savedOnceMore(Modeler modeler, String file) {
         modeler.page().locator("#edit-file").selectOption(file);
         modeler.awaitFile(file);
@@ -318,7 +319,7 @@ class ModelerIT {
         return saved(file);
     }
 
-    /** As text, in UTF-8, as an import leaves them. */
+    /** Reads the models and converts them to UTF-8, as an import does. */
     private static Map<String, String> modelsIn(Path folder) throws IOException {
         Map<String, String> models = new TreeMap<>();
         try (Stream<Path> all = Files.walk(folder)) {

@@ -26,7 +26,10 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The open interfaces through the real application: its doors, the servlet's way with types and addresses, and the settings. */
+/**
+ * Tests the open APIs through the real application: authentication, the servlet's handling of media types and URLs, and
+ * settings.
+ */
 @Tag(Suite.INTEROP)
 class NgsiIT {
 
@@ -67,7 +70,7 @@ class NgsiIT {
         }
     }
 
-    /** @param user empty for a stranger */
+    /** @param user empty for an anonymous client */
     private static HttpResponse<String> send(
             String user, String method, String target, String body, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
 import org.chancery.testkit.Tool;
 
 /**
- * A script of {@code src/test/node}, run by the machine's Node with the packages that the lock file there fixes. Tests that
- * use it declare {@link Tool#NODE}.
+ * Runs a script from {@code src/test/node} on the installed Node.js, with the packages pinned by the lock file there.
+ * Tests that use it declare {@link Tool#NODE}.
  */
 public final class NodeScript implements AutoCloseable {
 
     private static final Path SOURCES = Path.of("src", "test", "node");
 
-    /** Each JVM of the build has its own, since they install and run side by side. */
+    /** One per forked JVM, because they install and run concurrently. */
     private static final Path FOLDER = Path.of("target", "node", System.getProperty("chancery.fork", "alone"))
             .toAbsolutePath();
 
@@ -36,7 +36,7 @@ public final class NodeScript implements AutoCloseable {
                         .toList());
     }
 
-    /** The text of a script that one of the packages brings, for a browser to run. */
+    /** Returns a script from an installed package, for running in a browser. */
     static String packaged(String path) throws IOException, InterruptedException {
         install();
         return Files.readString(FOLDER.resolve("node_modules").resolve(path));
@@ -72,7 +72,7 @@ public final class NodeScript implements AutoCloseable {
                 .start();
     }
 
-    /** Waits for a line that begins so, and gives the rest of it. */
+    /** Waits for an output line with this prefix and returns the rest of it. */
     public String heard(String beginning) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         while (true) {

@@ -24,14 +24,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An applicant is told, on the screen and by e-mail, and rates; the hotline follows up; a stranger sees the count. */
+/**
+ * An applicant is notified on screen and by e-mail, then rates the service; the hotline follows up, and the count is
+ * public.
+ */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class NoticesIT {
 
     private static final String ADDRESS = "chen@example.org";
 
-    /** Among what the gallery knows to be entered by people. */
+    /** One of the texts that the screen checker accepts as user input. */
     private static final String COMMENT = "住所证明与申请不符";
 
     @TempDir

@@ -30,8 +30,8 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * The whole application with its real ledger and engine, and a browser in front of it; or the browser alone, before nodes
- * that are processes of their own.
+ * Runs the whole application, with its real ledger and engine, and a browser; or only the browser, connected to nodes
+ * in other processes.
  */
 final class Office implements AutoCloseable {
 
@@ -43,14 +43,14 @@ final class Office implements AutoCloseable {
     private final Chromium browser = new Chromium();
     private final String address;
 
-    /** What the pages wrote to the browser's console as errors, and requests that left this machine. */
+    /** Errors that pages logged to the browser console, and requests to other hosts. */
     final List<String> complaints = new ArrayList<>();
 
     Office(Path data) {
         this(new SpringApplication(Application.class), data, true);
     }
 
-    /** @param direct whether tests may deploy what they need alone */
+    /** @param direct true if tests may deploy without a second user's approval */
     private Office(SpringApplication parts, Path data, boolean direct) {
         this(parts.run(
                 "--chancery.direct-deployment=" + direct,
@@ -73,19 +73,19 @@ final class Office implements AutoCloseable {
         address = "http://localhost:" + port + "/";
     }
 
-    /** @param parts whose beans stand in for the application's of the same names */
+    /** @param parts a class whose beans override the application's beans of the same name */
     static Office with(Class<?> parts, Path data) {
         return new Office(standingIn(parts), data, true);
     }
 
-    /** The same with a twin of the city, which nothing reports to. */
+    /** Also enables the city twin, with no devices reporting. */
     static Office withCity(Class<?> parts, Path data) {
         SpringApplication application = standingIn(parts);
         application.setDefaultProperties(Map.of("chancery.city.enabled", "true"));
         return new Office(application, data, true);
     }
 
-    /** The same, where nobody deploys without a second person. */
+    /** Requires a second user's approval for every deployment. */
     static Office withFourEyes(Class<?> parts, Path data) {
         return new Office(standingIn(parts), data, false);
     }
@@ -96,12 +96,12 @@ final class Office implements AutoCloseable {
         return application;
     }
 
-    /** Before nodes of which one answers at this port. */
+    /** Connects to a node that is already listening on this port. */
     static Office at(int port) {
         return new Office(Optional.empty(), port);
     }
 
-    /** Ends with a slash. */
+    /** Returns the base URL, with a trailing slash. */
     String address() {
         return address;
     }
@@ -110,12 +110,12 @@ final class Office implements AutoCloseable {
         return application.orElseThrow().getBean(type);
     }
 
-    /** Waits until the accounts are enrolled as they are now. */
+    /** Waits until the current accounts are enrolled. */
     void awaitStaff() {
         StillLedger.awaitStaff(part(Engine.class), part(Accounts.class));
     }
 
-    /** Waits until a signed checkpoint covers all that is recorded: whoever asks for a receipt gets it then. */
+    /** Waits until a signed checkpoint covers all records, so that receipts are available. */
     void awaitCheckpoint() {
         awaitCheckpoint(Shards.MAIN);
     }
@@ -132,8 +132,8 @@ final class Office implements AutoCloseable {
     }
 
     /**
-     * Waits until anything can be recorded. The keys of persons have a group of their own, which may elect seconds later
-     * than the ledger's; a node says OPEN for the first second of that.
+     * Waits until the node is writable. Subject keys have their own Raft group, which may elect a leader seconds after
+     * the ledger's; the node reports OPEN during the first second of that gap.
      */
     static void awaitRecording(Engine engine) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
@@ -145,14 +145,14 @@ final class Office implements AutoCloseable {
         }
     }
 
-    /** A visitor who is not signed in. */
+    /** Opens a page without signing in. */
     Page visitor(String language, ColorScheme scheme, int width, int height) {
         BrowserContext context = browser.newContext(new Browser.NewContextOptions()
                 .setBaseURL(address)
                 .setLocale(language)
                 .setTimezoneId("Asia/Shanghai")
                 .setColorScheme(scheme)
-                .setReducedMotion(ReducedMotion.REDUCE) // without a graphics card each frame costs the processor
+                .setReducedMotion(ReducedMotion.REDUCE) // without a GPU, every frame costs CPU time
                 .setViewportSize(width, height));
         context.setDefaultTimeout(Patiently.MILLIS);
         Page page = context.newPage();
@@ -175,12 +175,12 @@ final class Office implements AutoCloseable {
         return page;
     }
 
-    /** Everybody closes the browser; open pages would go on listening. */
+    /** Closes all pages, which would otherwise keep listening for updates. */
     void leave() {
         browser.close();
     }
 
-    /** A person signed in, in Chinese on a desk's screen. */
+    /** Opens a page signed in as this user, in Chinese at desktop size. */
     Page person(String name) {
         return person(name, "zh-CN", ColorScheme.LIGHT, 1280, 800);
     }

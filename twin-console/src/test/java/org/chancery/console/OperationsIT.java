@@ -43,7 +43,7 @@ import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What an operator's tools see of a running node: health, figures, log lines, and a disk that runs full. */
+/** Tests what monitoring tools see of a running node: health, metrics, logs and a full disk. */
 @Tag(Suite.FAULTS)
 class OperationsIT {
 
@@ -57,7 +57,7 @@ class OperationsIT {
     @TempDir
     static Path data;
 
-    /** What Boot does by itself, unless it finds the settings of another module's tests. */
+    /** Spring Boot's default logging setup, which another module's test configuration would otherwise replace. */
     private static final String LOGGING = """
             <configuration>
               <include resource="org/springframework/boot/logging/logback/defaults.xml"/>
@@ -100,7 +100,7 @@ class OperationsIT {
         StillLedger.awaitStaff(application.getBean(Engine.class), application.getBean(Accounts.class));
     }
 
-    /** The test before may have taken the quorum away. */
+    /** The previous test may have broken the quorum. */
     @BeforeEach
     void recording() {
         Office.awaitRecording(application.getBean(Engine.class));
@@ -241,12 +241,15 @@ class OperationsIT {
         await("it records again", () -> claim(task).statusCode() == 204);
     }
 
-    /** The figure is 0 whenever heartbeats are answered late, by less than half a second; the gate stays open for longer. */
+    /**
+     * The metric drops to 0 when heartbeat responses are late, even by less than half a second; the gate stays open
+     * longer.
+     */
     private static void awaitQuorum() throws Exception {
         await("a majority answers", () -> value("chancery_quorum") == 1);
     }
 
-    /** @param name as a pattern, with its labels if it has some */
+    /** @param name a regular expression for the metric, including any labels */
     private static double value(String name) throws Exception {
         String figures = get("/actuator/prometheus", "Authorization", token()).body();
         return Double.parseDouble(

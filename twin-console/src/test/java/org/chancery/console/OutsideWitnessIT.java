@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./chancery witness} beside a running node with cases: it has nothing but what the node serves to anybody. */
+/** Runs {@code ./chancery witness} against a running node with cases, using only the node's public endpoints. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.INTEROP)
 class OutsideWitnessIT {
@@ -54,7 +54,7 @@ class OutsideWitnessIT {
     private static Relay relay;
     private static String judgesKey;
 
-    /** The court's witness has its keys already, and the node knows where to ask it. */
+    /** Creates the court witness's keys in advance and configures its URL on the node. */
     @BeforeAll
     static void open() throws IOException {
         relay = new Relay();
@@ -110,8 +110,8 @@ class OutsideWitnessIT {
     }
 
     /**
-     * A policy that demands the court besides the node's own two: its certificate is fetched, shown with its time, and
-     * part of the file that anybody checks offline; without it the case waits.
+     * The policy requires the court in addition to the node's two witnesses. Its certificate is fetched, shown with its
+     * time and included in the file for offline verification; until then the case waits.
      */
     @Test
     void aCaseIsSealedOnlyOnceTheWitnessFromOutsideHasCertifiedIt() throws Exception {
@@ -206,7 +206,7 @@ class OutsideWitnessIT {
         }
     }
 
-    /** As a stranger would: the list of statements, one of them with its list, and the command that checks them. */
+    /** Acts as a third party: lists the statements, fetches one with its findings, and runs the verify command. */
     @Test
     void theNodesOwnStatementsAreServedAndVerified() throws Exception {
         await(() -> office.part(Engine.class).ledger().witnesses().lawfulness().size() >= 2);
@@ -239,7 +239,7 @@ class OutsideWitnessIT {
         assertThat(get("lawfulness/" + "0".repeat(64)).statusCode()).isEqualTo(404);
     }
 
-    /** The port that the system gave the witness. */
+    /** Returns the ephemeral port assigned to the witness. */
     private static Optional<Integer> listening(Path output) {
         try {
             Matcher port = Pattern.compile("listens on http://127\\.0\\.0\\.1:(\\d+)\\s")

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * P01 with people at real screens: the founder applies, the registrar and six departments decide, a stranger checks.
- * The bank rejects; what the other five decided stands, and the bank makes it good.
+ * Runs business registration in the browser: the founder applies, the registrar and six departments decide, and a third
+ * party verifies. The bank rejects and then remedies its step; the other five decisions remain valid.
  */
 @Requires(Tool.CHROMIUM)
 @KeepInFastTier("the whole product, from an application to an offline proof")
@@ -60,7 +60,7 @@ class P01BrowserIT {
         office.leave();
     }
 
-    /** Each step continues the case that the first step files. */
+    /** Each step continues the case that the first step submits. */
     @Test
     void companyIsRegisteredFromApplicationToOfflineProof() throws Throwable {
         step(this::theFounderIsToldOfEveryMistakeAndFilesOnce);
@@ -117,7 +117,7 @@ class P01BrowserIT {
     private void theRegistrarGrantsAndTheFounderSeesItHappen() {
         Page founder = office.person("founder");
         founder.navigate("case/" + number);
-        assertThat(founder.locator(".tokens li")).hasCount(2); // the registrar, and that the clock runs
+        assertThat(founder.locator(".tokens li")).hasCount(2); // the registrar's task and the running clock
 
         Page registrar = office.person("registrar");
         Page late = office.person("registrar");
@@ -126,7 +126,7 @@ class P01BrowserIT {
         FormJs lateForm = new FormJs(late);
         new FormJs(registrar).tick("准予登记").sendUntil(registrar.locator(".notice-done"));
 
-        // the second screen still shows the form: whoever is late is told
+        // the second page still shows the form, and its late submission gets an error
         lateForm.tick("准予登记")
                 .sendUntil(late.locator(".form-panel .notice-problem")
                         .filter(new Locator.FilterOptions().setHasText("先行办理")));
@@ -135,13 +135,13 @@ class P01BrowserIT {
         assertThat(founder.locator(".tokens li")).hasCount(7);
     }
 
-    /** Opens the first task and takes it. */
+    /** Opens and claims the first task. */
     private static void take(Page clerk) {
         clerk.locator(".task-list a").first().click();
         claim(clerk);
     }
 
-    /** Takes the task that is open. */
+    /** Claims the open task. */
     static void claim(Page clerk) {
         Patiently.until(clerk, clerk.locator(".holding .primary")::click, clerk.locator(".form-panel"));
     }
@@ -153,7 +153,7 @@ class P01BrowserIT {
         take(bank);
         new FormJs(bank).tick("未通过").choose("bankRejectGround", "身份核验未通过").sendUntil(bank.locator(".notice-done"));
 
-        // what the bank has to make good is open at once, beside the five that still work
+        // the bank's remedy task opens immediately, alongside the five pending tasks
         assertThat(founder.locator(".tokens")).containsText("补办银行开户");
         assertThat(founder.locator(".tokens li")).hasCount(7); // six departments and the clock
 
@@ -240,7 +240,7 @@ class P01BrowserIT {
         assertThat(offline.locator("[data-verdict=done] .notice-title")).containsText("Valid as of");
         assertThat(offline.locator("main")).containsText(COMPANY);
         assertThat(offline.locator(".withheld")).containsText("Identity number");
-        // Held near: at three pixels a module, whether a picture of it can be read depends on what it says.
+        // Enlarge it: at three pixels per module, decoding succeeds or fails depending on the content.
         offline.locator("svg.qr").evaluate("code => { code.style.width = '720px'; code.style.height = '720px'; }");
         String code = QrReader.read(offline.locator("svg.qr").screenshot());
         assertThat(code).startsWith("http://localhost:").contains("/verify#");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A task beside its case: draft, documents and comments by keyboard, and what the applicant sees of them. */
+/** Tests a task's draft, documents and comments by keyboard, and their visibility to the applicant. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class PapersIT {
@@ -75,7 +75,7 @@ class PapersIT {
                 .isVisible();
         assertThat(first.locator(".task-model")).containsText("登记审核 · 模型 est 第 1 版");
         first.locator(NOTE_FIELD).pressSequentially(NOTE);
-        first.locator("chancery-draft[data-state=saved]").waitFor(); // it tries again by itself
+        first.locator("chancery-draft[data-state=saved]").waitFor(); // autosave retries on its own
         assertThat(first.locator("chancery-draft")).containsText("草稿已于");
 
         first.locator(".form-panel > .primary").press("Enter");

@@ -7,10 +7,10 @@ import com.microsoft.playwright.Page;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** A person before a screen who reads the answer, and acts again where it says to try again. */
+/** Repeats a browser action while the page asks the user to try again. */
 final class Patiently {
 
-    /** How long anything may take to be seen: a slow machine serves the node, the browser and the build. */
+    /** Timeout for anything to appear, allowing for a slow machine that runs the node, browser and build. */
     static final double MILLIS = 60_000;
 
     private static final Pattern AGAIN =
@@ -20,7 +20,7 @@ final class Patiently {
 
     private Patiently() {}
 
-    /** Acts until the answer is seen. */
+    /** Performs the action, retrying until the result appears. */
     static void until(Page page, Runnable act, Locator answer) {
         read(page);
         act.run();
@@ -28,8 +28,8 @@ final class Patiently {
     }
 
     /**
-     * Waits for the answer to what was done already, and does it again for a minute where the ledger could not record
-     * it. A second attempt after a doubtful one may find the first one's work done, which is an answer too.
+     * Waits for the result of an action already performed, and retries for a minute if the ledger could not commit it.
+     * A retry after an unknown outcome may find the work already done, which also counts as success.
      */
     static void answered(Page page, Runnable act, Locator answer) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);

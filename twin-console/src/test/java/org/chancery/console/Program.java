@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A program that reads an office's addresses. */
+/** An authenticated HTTP client for the application under test. */
 record Program(URI office, String authorization) {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -35,7 +35,7 @@ record Program(URI office, String authorization) {
         return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    /** Asks again for a minute where it is told to. */
+    /** Retries for a minute on status 503. */
     HttpResponse<String> get(String path) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         HttpResponse<String> answer = once(path);

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.util.Map;
 import javax.imageio.ImageIO;
 
-/** Reads a QR code from a picture of it, as a telephone would. */
+/** Decodes a QR code from an image, as a phone would. */
 final class QrReader {
 
     private QrReader() {}

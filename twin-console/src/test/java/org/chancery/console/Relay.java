@@ -6,8 +6,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * A port of this machine that nobody else can take, from before its server is there until after it has gone. Whoever
- * connects meanwhile is cut off.
+ * A TCP proxy that holds a local port from before its target server starts until after it stops. Connections are
+ * dropped while there is no server.
  */
 final class Relay implements AutoCloseable {
 
@@ -25,7 +25,7 @@ final class Relay implements AutoCloseable {
         return front.getLocalPort();
     }
 
-    /** Its server has this port. */
+    /** Sets the target server's port. */
     void to(int port) {
         behind = port;
     }
@@ -52,7 +52,7 @@ final class Relay implements AutoCloseable {
                 answers.join();
             }
         } catch (IOException e) {
-            // the caller is cut off
+            // drops the connection
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -63,7 +63,7 @@ final class Relay implements AutoCloseable {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
         } catch (IOException e) {
-            // one of them has gone; the other one will notice
+            // one side disconnected; the other will detect it
         }
     }
 

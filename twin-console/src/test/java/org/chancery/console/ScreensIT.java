@@ -39,14 +39,16 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every screen in both languages, light and dark, on a desk and on a phone; pictures are left in target/screens. */
+/**
+ * Checks every screen in both languages, light and dark, on desktop and phone. Screenshots are saved in target/screens.
+ */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.ACCESSIBILITY)
 class ScreensIT {
 
     private static final Path PICTURES = Path.of("target", "screens");
 
-    /** The verifier key in C2SP's signed-note: well-formed, and nobody's here. */
+    /** The example verifier key from C2SP signed-note: well-formed, but unknown here. */
     private static final String FOREIGN = "example.com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k";
 
     private static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
@@ -171,7 +173,7 @@ class ScreensIT {
                 .leaf();
     }
 
-    /** From an entry of the trail to the case as it stood then, on by another entry, and back. */
+    /** Navigates from a history entry to the case's state at that time, and back. */
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void aCaseAsItStood(String language) {
@@ -189,7 +191,7 @@ class ScreensIT {
         assertThat(page.locator(".own-erasure")).isHidden();
         assertThat(page.locator("[data-seal]")).isHidden();
         assertThat(page.locator(".trail li[aria-current]")).hasCount(1);
-        page.reload(); // the address holds the moment
+        page.reload(); // the URL holds the point in time
         assertThat(banner).isVisible();
         page.locator(".djs-element").first().waitFor();
         gallery.look(page, "case-then", language);
@@ -229,7 +231,7 @@ class ScreensIT {
         gallery.look(page, "apply", language);
         page.reload();
         FormJs form = new FormJs(page);
-        assertThat(page.locator("chancery-form > .hint")).hasCount(0); // nothing was typed, so nothing is back
+        assertThat(page.locator("chancery-form > .hint")).hasCount(0); // nothing was typed, so nothing is restored
         form.text("legalRepId", "650102199003074517").send();
         page.locator(".error-summary").waitFor();
         gallery.look(page, "apply-wrong", language);
@@ -292,7 +294,7 @@ class ScreensIT {
         } finally {
             behindTheEngine("update CH_CASE set STATUS_ = 'OPEN' where STATUS_ = 'GRANTED'");
         }
-        // The node's own comparison may have seen the change, and its alarm would stand on the screens that follow.
+        // The integrity scan may have seen the change; clear its alarm before the following screens.
         Integrity integrity = office.part(Engine.class).integrity();
         assertThat(integrity.check(Duration.ofSeconds(60)).agrees()).isTrue();
         page.navigate("ledger");
@@ -308,7 +310,7 @@ class ScreensIT {
         nothingToMend();
     }
 
-    /** Somebody changes rows behind the engine: whoever runs the node sees it on any screen, and restores them. */
+    /** Rows are changed outside the engine; the administrator sees an alarm on any screen and restores them. */
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void anAdministrator(String language) throws SQLException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An administrator adds a shard while the office works; people and programs then use it as they do the main one. */
+/** An administrator adds a shard to a running node; users and API clients then use it like the main shard. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.CLUSTER)
 class ShardsBrowserIT {
@@ -172,7 +172,7 @@ class ShardsBrowserIT {
         assertThat(refused.exit()).isOne();
     }
 
-    /** A file stands where its database would be made. */
+    /** A file blocks the creation of the shard's database directory. */
     private void aShardThatCannotStartIsNamedAndTheNodeStaysReady() throws Exception {
         Files.createFile(data.resolve("engine/shards/west"));
         admin.navigate("cases");

@@ -42,8 +42,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * The synthetic town in a real twin, with readings that the test writes into the journal: a calm half hour, and then a jam
- * on the corridor. Only the simulator and the broker's count are stood in for.
+ * The synthetic city in a real twin, with readings that the test writes to the journal: calm traffic, then a jam on the
+ * corridor. Only the simulator and the broker's queue size are faked.
  */
 final class StagedCity {
 
@@ -53,7 +53,7 @@ final class StagedCity {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int BATCH = 2000;
 
-    /** Messages that wait, of a thousand that may. */
+    /** The number of queued messages; the capacity is 1,000. */
     static final AtomicLong WAITING = new AtomicLong();
 
     static final AtomicReference<Forecasts.Source> SOURCE = new AtomicReference<>(Forecasts.Source.SIMULATION);
@@ -66,7 +66,7 @@ final class StagedCity {
 
     static class Parts {
 
-        /** Runs on from a Monday's dusk, when lamps may be on or off. */
+        /** Runs from dusk on a Monday, when lamps may be either on or off. */
         @Bean
         Clock clock() {
             AHEAD.set(Duration.between(Instant.now(), Instant.parse("2026-11-23T09:10:00Z")));
@@ -117,7 +117,7 @@ final class StagedCity {
         grow(300);
     }
 
-    /** Describes the town anew, with so many devices. */
+    /** Regenerates the city with this many devices. */
     void grow(int sensors) {
         entities = SyntheticCity.entities(1, sensors);
         append(entities.stream().map(Event.Described::new).toList());
@@ -134,7 +134,7 @@ final class StagedCity {
     void append(List<? extends Event> events) {
         for (int from = 0; from < events.size(); from += BATCH) {
             List<? extends Event> batch = events.subList(from, Math.min(events.size(), from + BATCH));
-            await().pollInSameThread() // a busy machine elects anew now and then
+            await().pollInSameThread() // a busy machine causes occasional elections
                     .pollDelay(Duration.ZERO)
                     .atMost(MINUTE)
                     .ignoreExceptionsInstanceOf(EngineException.class)
@@ -156,9 +156,9 @@ final class StagedCity {
     }
 
     /**
-     * All devices report now, and those of traffic and air for each of so many minutes before.
+     * Reports a current reading for all devices, and one for each past minute for traffic and air sensors.
      *
-     * @param jam how far the corridor is jammed by now, from 0 to 1
+     * @param jam the corridor's current congestion, from 0 to 1
      */
     void report(int minutes, double jam) {
         List<Reading> readings = new ArrayList<>();
@@ -217,7 +217,7 @@ final class StagedCity {
         };
     }
 
-    /** The stations of a district hand in two days of bad air, hour by hour. */
+    /** Reports two days of hourly high-pollution readings from a district's stations. */
     void smog(String district) {
         Instant now = now();
         append(ofType(Terms.AIR_STATION)
@@ -233,7 +233,7 @@ final class StagedCity {
                 .toList());
     }
 
-    /** A device tells the same value for so many minutes, and is not believed. */
+    /** Reports the same value repeatedly from a device, flagged as stuck. */
     void stick(String device, int minutes) {
         Instant now = now();
         append(IntStream.range(0, minutes)
@@ -242,7 +242,7 @@ final class StagedCity {
                 .toList());
     }
 
-    /** The signal refuses an order of this case. */
+    /** Makes the traffic signal reject a command from this case. */
     void refuse(String caseNumber) {
         Order sent = new Order("refused", caseNumber, SIGNAL, Terms.PROGRAMME, "peak", Order.Stage.SENT, now(), "");
         append(List.of(

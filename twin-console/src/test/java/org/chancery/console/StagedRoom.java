@@ -27,13 +27,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An office over a {@link StagedCity} whose corridor has just jammed; one for each class of tests. */
+/** Runs the application with a {@link StagedCity} whose corridor has just jammed; one per test class. */
 @Requires(Tool.CHROMIUM)
 abstract class StagedRoom {
 
     static final Duration PATIENCE = Duration.ofMillis((long) Patiently.MILLIS);
 
-    /** Drags the map by sixty pixels, and tells what was amiss. */
+    /** Drags the map by 60 pixels and returns any problems. */
     static final String DRAG = """
             async () => {
               const { map } = document.querySelector('city-stage').city;
@@ -119,7 +119,7 @@ abstract class StagedRoom {
         return opened.getLast();
     }
 
-    /** As by a link, without loading the page anew. */
+    /** Navigates as a link would, without reloading the page. */
     static void go(Page page, String address) {
         page.locator(".screen h1").first().evaluate("""
                 (heading, href) => {
@@ -130,7 +130,7 @@ abstract class StagedRoom {
         page.waitForURL(url -> URLDecoder.decode(url, StandardCharsets.UTF_8).endsWith("/" + address));
     }
 
-    /** Two days of smog in the signal's district, and a case about it that waits for its signature. */
+    /** Reports two days of smog in the signal's district and opens a case that awaits a signature. */
     static CityCase smog() {
         String district = city.districtOf(StagedCity.SIGNAL);
         city.smog(district);

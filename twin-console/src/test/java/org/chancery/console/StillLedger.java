@@ -14,19 +14,19 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.trial.Insistence;
 
 /**
- * Keeps what a node records unasked out of a test's way: such a record would be in doubt when the test takes the quorum
- * away, move figures that the test's own act is to move, and have screens drawn anew under the pointer.
+ * Keeps a node's background records from interfering with a test. Such a record could have an unknown outcome when the
+ * test breaks the quorum, change the metrics under test, or redraw a screen during a click.
  */
 public final class StillLedger {
 
-    /** With this setting log-ins are recorded when the node stops, and no sooner. */
+    /** A setting that defers login records until the node stops. */
     static final String LOGINS_WAIT = "chancery.login.record-each=1d";
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
 
     private StillLedger() {}
 
-    /** Waits until every account that works for its organisation is enrolled. */
+    /** Waits until every staff account is enrolled. */
     public static void awaitStaff(Engine engine, Accounts accounts) {
         Actor admin = accounts.byName("admin").orElseThrow().actor();
         List<String> staff = accounts.all().stream()

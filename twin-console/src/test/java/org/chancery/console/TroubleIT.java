@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people are told when something goes wrong: what happened, what became of their work, what to do next. */
+/** Tests that error messages say what happened, whether the user's work was saved, and what to do next. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class TroubleIT {
@@ -80,7 +80,8 @@ class TroubleIT {
         quorum.stop("voter-3");
         try {
             assertThat(registrar.locator(".status-chip")).hasText("暂停记录");
-            // Only now: a draft that was on its way as the quorum went would be in doubt, and one saved has the text.
+            // Type only now: a draft in flight would have an unknown outcome, and a saved one would already hold the
+            // text.
             form.tick("准予登记").text("registrarNote", "材料齐全");
             form.send();
             Locator told = registrar.locator(".form-panel .notice-problem");
@@ -91,7 +92,7 @@ class TroubleIT {
             quorum.start("voter-3");
         }
         assertThat(registrar.locator("textarea[id*=c-registrarNote]")).hasValue("材料齐全");
-        form.sendUntil(registrar.locator(".notice-done")); // at once, and again as told until it is recorded
+        form.sendUntil(registrar.locator(".notice-done")); // submits immediately and retries until committed
         assertThat(registrar.locator(".status-chip")).hasText("存证服务正常");
     }
 
@@ -109,7 +110,7 @@ class TroubleIT {
         toldWhoWasFaster(second);
     }
 
-    /** Takes the task in vain; the answer is one that was not there before. */
+    /** Tries to claim the task and waits for a new error message. */
     private static void toldWhoWasFaster(Page late) {
         Patiently.until(
                 late,

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** A real identity provider, passkeys in Chromium's virtual authenticator, the limits of sessions, and the audit of all. */
+/** Tests a real identity provider, passkeys in Chromium's virtual authenticator, session limits and the login audit. */
 @Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.INTEROP)
 class WaysInIT {
@@ -120,11 +120,11 @@ class WaysInIT {
                 .filter(url -> url.startsWith(office.address() + "login/provider/back"))
                 .ifPresent(returns::add));
         atTheProvider(page, "aygul");
-        assertThat(page.locator("h1")).hasText("登录与安全"); // where she wanted to go
+        assertThat(page.locator("h1")).hasText("登录与安全"); // the page originally requested
         assertThat(page.locator(".who-name")).hasText("Aygul Tursun");
         assertThat(page.locator("#passkey-name")).hasCount(0);
 
-        // as at another node, which has no session of hers
+        // simulates another node, which has no session for this user
         page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("JSESSIONID"));
         page.reload();
         assertThat(page.locator("#sessions tbody tr")).hasCount(1);
@@ -143,10 +143,10 @@ class WaysInIT {
                         request -> request.url().startsWith(issuer),
                         () -> page.locator("#with-provider").click())
                 .url();
-        assertThat(page.locator("input[name=who]")).isVisible(); // the next one at this counter is asked
+        assertThat(page.locator("input[name=who]")).isVisible(); // the next user of this browser must sign in
         page.navigate(asking.replaceAll("&(prompt|max_age)=[^&]*", "")); // also under single sign-on
         assertThat(page.locator("input[name=who]")).isVisible();
-        page.navigate(returns.getFirst()); // her way back, a second time
+        page.navigate(returns.getFirst()); // replays the callback URL
         assertThat(page.locator(".notice")).containsText("无法确认");
 
         page.context().clearCookies();
@@ -168,7 +168,7 @@ class WaysInIT {
         assertThat(signOutAtTheProvider(auditor)).contains("id_token_hint");
     }
 
-    /** @return the address at which the provider was asked to forget the person */
+    /** @return the logout URL that was called at the provider */
     private static String signOutAtTheProvider(Page page) {
         page.locator(".masthead-right > .bare").click();
         assertThat(page.locator("button[name=logout]")).isVisible();
@@ -214,7 +214,7 @@ class WaysInIT {
         String answer = shown.postData();
         assertThat(page.locator(".who-name")).hasText("何静");
 
-        // whoever overheard the answer has a challenge of their own
+        // an eavesdropper who replays the response has a different challenge
         Page thief = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
         thief.addInitScript("navigator.credentials.get = () => Promise.reject(new Error('has none'))");
         thief.navigate("login");
@@ -234,7 +234,7 @@ class WaysInIT {
         page.navigate("account");
         assertThat(page.locator("#passkeys tbody")).not().containsText("尚未使用");
         gallery.look(page, "account", "zh-CN");
-        page.navigate("about:blank"); // or it would leave for the log-in page at a moment of its own
+        page.navigate("about:blank"); // otherwise it would redirect to the login page at an unpredictable time
         Page desk = office.person("auditor");
         desk.navigate("account");
         assertThat(desk.locator("#sessions tbody tr")).hasCount(2);
@@ -242,7 +242,7 @@ class WaysInIT {
         isOut(page);
         recorded(Way.PASSKEY, Outcome.ENDED);
         desk.reload();
-        assertThat(desk.locator("#sessions tbody tr")).hasCount(1); // that of the password goes on
+        assertThat(desk.locator("#sessions tbody tr")).hasCount(1); // the password session remains
         page.navigate("login");
         page.locator("#with-passkey").click();
         assertThat(page.locator(".notice")).containsText("该通行密钥未被接受");
@@ -293,7 +293,7 @@ class WaysInIT {
         }
     }
 
-    /** In a new tab: the open one may be leaving for the log-in page by itself just now. */
+    /** Uses a new tab, because the open one may be redirecting to the login page. */
     private static void isOut(Page page) {
         Page tab = page.context().newPage();
         tab.navigate("account");

@@ -18,7 +18,7 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Workbench;
 import org.junit.jupiter.api.Test;
 
-/** What a draft of P01 changes: in words, side by side, and for somebody who is sent the link. */
+/** Tests a business registration draft's changes: as text, side by side, and through a shared link. */
 abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
 
     private static final String IN_STEP = """

@@ -15,7 +15,7 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.junit.jupiter.api.Test;
 
-/** An analyst sees what is wrong with a draft of P01, and is led to the place. */
+/** An analyst sees the problems in a business registration draft and navigates to the affected element. */
 abstract class WorkbenchChecksTests extends WorkbenchIT.SharedApplication {
 
     @Test
@@ -39,7 +39,7 @@ abstract class WorkbenchChecksTests extends WorkbenchIT.SharedApplication {
                 .replace("attachedToRef=\"supplement\"", "attachedToRef=\"checked\"");
         drafts.save(analyst, first, Map.of("est.bpmn", broken, "extra.form", "[]"), Set.of());
         Locator misplaced = page.locator("[data-code='bpmn.boundary-host']");
-        misplaced.waitFor(); // the open page follows the draft
+        misplaced.waitFor(); // the open page updates when the draft changes
         assertThat(misplaced).containsText("Drop it on the border of a task");
         assertThat(page.locator("[data-code='unrunnable.feel'] a")).containsText("→");
         assertThat(page.locator("[data-code='advice.no-default']")).hasAttribute("data-kind", "WARNING");

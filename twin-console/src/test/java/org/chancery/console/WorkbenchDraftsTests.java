@@ -18,7 +18,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.junit.jupiter.api.Test;
 
-/** A draft's life outside the editors: begun, imported into, named, restored, exported, taken over and discarded. */
+/** Tests the draft lifecycle outside the editors: create, import, name, restore, export, take over and discard. */
 abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
 
     @Test

@@ -21,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 
-/** An analyst changes a threshold, a form and a text of P01; a colleague looks on. */
+/** An analyst edits a threshold, a form and a text of business registration; a colleague has a read-only view. */
 abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
 
     private static final String TABLE = "est-invoice-quota.dmn";
@@ -72,7 +72,7 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         gallery.look(page, "edit-decision", "zh-CN");
 
         Editing.typeIntoCell(page, "general-medium-risk", "[50..70)");
-        Editing.open(page, FORM); // at once: what was held back goes first
+        Editing.open(page, FORM); // switching immediately must flush the pending edit first
         assertThat(files().texts().get(TABLE)).contains("&lt; 50", "[50..70)", "camunda:historyTimeToLive=\"P3650D\"");
     }
 

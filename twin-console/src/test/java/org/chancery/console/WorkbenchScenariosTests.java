@@ -22,7 +22,7 @@ import org.chancery.engine.Scenarios.Part;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An analyst runs, writes and records the scenarios of a draft of P01. */
+/** An analyst runs, writes and records scenarios for a business registration draft. */
 abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
     private final Actor analyst = FiledCase.actor(office, "analyst");
@@ -30,7 +30,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
     private String draft;
 
-    /** With two of the shipped scenarios; that all of them hold is known without a browser. */
+    /** Keeps only two bundled scenarios; the full set is tested without a browser. */
     @BeforeEach
     void begin() {
         draft = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");

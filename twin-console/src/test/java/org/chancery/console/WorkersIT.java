@@ -44,8 +44,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Camunda's external-task clients, as they come, against the whole application. Each waits for work, then gives one task
- * back, extends its lock, fails it and completes it; and ends another one, after a refusal, with a BPMN error.
+ * Runs Camunda's unmodified external task clients against the whole application. Each client long-polls, then unlocks
+ * one task, extends its lock, fails it and completes it. It ends a second task with a BPMN error after a rejected
+ * completion.
  */
 @Tag(Suite.INTEROP)
 class WorkersIT {
@@ -121,7 +122,7 @@ class WorkersIT {
             bothCasesEnd("java");
             assertThat(refusals).containsExactly(403);
         } finally {
-            Thread.startVirtualThread(client::stop); // it sits its last wait out
+            Thread.startVirtualThread(client::stop); // stop() blocks until the last long poll ends
         }
     }
 

@@ -33,14 +33,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process operator's screens, worked in Chinese and looked at in both languages. */
+/** Drives the process operator's screens in Chinese and checks them in both languages. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.BROWSER)
 class WorkshopIT {
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
 
-    /** Its one step fails until it is given a number of copies. */
+    /** A process whose only step fails until the number of copies is numeric. */
     static final String PRINT = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
               xmlns:camunda="http://camunda.org/schema/1.0/bpmn" targetNamespace="t" id="d">
@@ -105,7 +105,7 @@ class WorkshopIT {
         page.locator(".act .primary").click();
     }
 
-    /** Confirms until this is seen. */
+    /** Confirms, retrying until the text appears. */
     private static void confirm(String ground, String selector, String text) {
         Patiently.until(page, () -> confirm(ground), saying(page, selector, text));
     }
@@ -114,7 +114,7 @@ class WorkshopIT {
         return on.locator(selector, new Page.LocatorOptions().setHasText(text));
     }
 
-    /** @param route the browser's address follows what is shown a moment later */
+    /** @param route the route to wait for, since the URL is updated shortly after the content */
     private void lookInEnglish(String route, String name, String shown) {
         page.waitForURL(url -> url.startsWith(office.address() + route));
         english.navigate(page.url());

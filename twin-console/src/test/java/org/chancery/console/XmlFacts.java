@@ -21,9 +21,9 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 /**
- * All that an XML file says, by the JDK's parser and without any knowledge of BPMN: each element, attribute, text and
- * comment under its path, and the order of like elements. It passes over prefixes, indentation, the order of unlike
- * elements, and the order in which a diagram lists its shapes.
+ * The content of an XML file, read by the JDK parser with no knowledge of BPMN: each element, attribute, text and
+ * comment by path, and the order of same-named siblings. Ignores prefixes, indentation, the order of differently named
+ * elements, and the order of diagram shapes.
  */
 record XmlFacts(Map<String, String> facts) {
 
@@ -40,7 +40,7 @@ record XmlFacts(Map<String, String> facts) {
         return all;
     }
 
-    /** One line for each fact that only one of them has, or that they have otherwise. */
+    /** Returns one line for each entry that was added, removed or changed. */
     List<String> differencesTo(XmlFacts later) {
         TreeSet<String> paths = new TreeSet<>(facts.keySet());
         paths.addAll(later.facts.keySet());
@@ -91,7 +91,7 @@ record XmlFacts(Map<String, String> facts) {
         }
     }
 
-    /** A value such as {@code xsd:string} means what its prefix is bound to. */
+    /** Expands the prefix of a value such as {@code xsd:string} to its namespace. */
     private static String resolved(Element at, String value) {
         String namespace = value.matches("\\w+:[\\w.-]+") ? at.lookupNamespaceURI(value.split(":")[0]) : null;
         return namespace == null ? value : "{" + namespace + "}" + value.split(":")[1];

@@ -44,7 +44,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A minute of 10,000 devices on three real voters, with the engine that anchors it and the verifier that strangers have. */
+/**
+ * Records one minute of readings from 10,000 devices on three real voters, anchors it through the engine and checks it
+ * with the public verifier.
+ */
 @Tag(Suite.CLUSTER)
 class AnchoredReadingsIT {
 
@@ -115,7 +118,7 @@ class AnchoredReadingsIT {
         return new Reading(Terms.id(Terms.METER, "m" + device), Terms.ENERGY, at, value, 7, Quality.TRUSTED);
     }
 
-    /** The lead may move, above all in a group that has just begun. */
+    /** Retries, since leadership may move, especially in a new group. */
     private static void append(List<? extends Event> events) {
         Until.holds("a leader takes them", () -> {
             try {

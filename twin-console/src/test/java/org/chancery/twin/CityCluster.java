@@ -22,7 +22,7 @@ import org.chancery.processes.city.CityServices;
 import org.chancery.rules.TestCalendar;
 import org.chancery.twin.ingest.Cabinet;
 
-/** Three nodes in this process, each with a voter, an engine and a twin; on PostgreSQL, or on H2 where there is none. */
+/** Three in-process nodes on PostgreSQL, each with a voter, an engine and a twin. */
 final class CityCluster implements AutoCloseable {
 
     private static final String ORIGIN = "chancery.test/main";
@@ -38,7 +38,7 @@ final class CityCluster implements AutoCloseable {
                     && twin.intake().standing().taking();
         }
 
-        /** Its voter goes first, so that no lead is handed over and no last word committed. */
+        /** Closes the voter first, so that there is no leadership transfer or final commit. */
         private void die() {
             try (engine;
                     twin) {
@@ -47,7 +47,7 @@ final class CityCluster implements AutoCloseable {
         }
     }
 
-    /** Those that live. */
+    /** The running nodes. */
     final List<Node> nodes = new CopyOnWriteArrayList<>();
 
     void start(Path folder, Clock clock) {
@@ -83,7 +83,7 @@ final class CityCluster implements AutoCloseable {
         };
     }
 
-    /** A gate stays open for a moment after its node has lost the lead, so this waits until there is just one. */
+    /** Waits until there is exactly one leader, since a gate stays open briefly after leadership is lost. */
     Node leader() {
         List<Node> found = new CopyOnWriteArrayList<>();
         Until.isDone("one node leads", () -> {

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The leader dies while a jam's alert stands and its case waits for its orders. A busy machine may hold further elections
- * at any point; they change nothing of what is said here.
+ * The leader fails while a congestion alert is active and its case is waiting on device commands. Further elections on
+ * a busy machine do not affect the assertions.
  */
 @Requires(Tool.POSTGRESQL)
 @Tag(Suite.POSTGRES)
@@ -59,7 +59,7 @@ class CityFailoverIT {
     private final SetClock clock = new SetClock(BEGIN);
     private final CityCluster cluster = new CityCluster();
 
-    /** Signals, each time that one carries an order out. */
+    /** A signal's id is added each time it executes a command. */
     private final List<String> switched = new ArrayList<>();
 
     private final List<Report> reported = new ArrayList<>();
@@ -110,7 +110,7 @@ class CityFailoverIT {
         assertThat(picture(next.mirror().now())).isEqualTo(before);
         assertThat(Evidence.of(next.mirror(), alert.evidence())).isPresent().isEqualTo(evidence);
 
-        pass(Duration.ofSeconds(30)); // the dead node's lock on the step
+        pass(Duration.ofSeconds(30)); // expires the failed node's lock on the step
         cabinet.cutOff(Set.of());
         await("the plan is in force", () -> {
             readBack(signals);
@@ -207,7 +207,7 @@ class CityFailoverIT {
         });
     }
 
-    /** At a node that stands by. Nothing can be simulated here, so the choice is a person's. */
+    /** Completes the task on a standby. No simulator is available here, so a user chooses the plan. */
     private void choosePlanA(String number) {
         Node leader = cluster.leader();
         Engine standby = cluster.nodes.stream()
@@ -221,7 +221,7 @@ class CityFailoverIT {
         PATIENT.complete(tasks, OPERATOR, task, Map.of("plan", "A", "choiceReason", "入口排队"));
     }
 
-    /** Meanwhile the cabinet works, the jam lasts, and time passes: an election leaves locks that have to run out. */
+    /** Keeps the gateway, the jam and the clock running, because an election leaves locks that must expire. */
     private void await(String what, BooleanSupplier condition) {
         Until.isDone(what, () -> {
             if (condition.getAsBoolean()) {
@@ -240,7 +240,7 @@ class CityFailoverIT {
         report(detectors, Map.of(Terms.OCCUPANCY, 50.0 + lastRound.getEpochSecond() % 7));
     }
 
-    /** Those of them that have switched say so, whenever the cabinet has nothing else to send. */
+    /** Reports the new state of the signals that have switched, if the gateway is idle. */
     private void readBack(List<String> some) {
         List<String> peak = some.stream().filter(switched::contains).toList();
         if (!peak.isEmpty() && cabinet.tend()) {
@@ -265,7 +265,7 @@ class CityFailoverIT {
         return stage(signal) != null;
     }
 
-    /** Null if it has no order. */
+    /** Returns null if the signal has no command. */
     private Stage stage(String signal) {
         Order order = cluster.leader().mirror().now().desired(signal).get(Terms.PROGRAMME);
         return order == null ? null : order.stage();

@@ -27,8 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * From a detector on SUMO to the effect on the ledger, with the shipped tables and models and nobody's help. {@code
- * ./chancery bench city} does the same for more seeds, on three voters and without stopping the town for the office.
+ * Tests the unattended loop from a SUMO detector to the effect recorded in the ledger, with the bundled tables and
+ * models. {@code ./chancery bench city} does the same with more seeds, on three voters and without pausing the
+ * simulation for the engine.
  */
 @Requires(Tool.SUMO)
 @Tag(Suite.INTEROP)
@@ -92,7 +93,7 @@ class ClosedLoopIT {
             city.town.suffer(new Mischief.Stuck(stuck));
             city.live(Duration.ofMinutes(22));
 
-            // The stuck one shows last: by then the watch has seen a quarter of an hour of the invented jam.
+            // The stuck value is detected last; by then the rule engine has seen 15 minutes of the spoofed jam.
             Until.isDone("each is to be inspected", () -> city.cases("iot").size() >= 4);
             assertThat(city.alerts())
                     .extracting(Alert::rule, Alert::subject)
@@ -129,8 +130,8 @@ class ClosedLoopIT {
     }
 
     /**
-     * Lives until it is jammed, and lets its case do what it can at once. The rule fires in the tenth minute, which is
-     * passed in one go: so the case begins at the same second, however soon the watch gets to it.
+     * Runs until there is a jam, then until its case is idle. The rule fires in the tenth minute, which is simulated in
+     * one step, so the case always starts at the same second regardless of the rule engine's timing.
      */
     private static Alert jam(WatchedTown city) {
         city.live(Duration.ofSeconds(570));

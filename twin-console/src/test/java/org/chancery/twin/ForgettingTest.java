@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** I6 for households: what their meters report is nowhere in clear, and goes with the key of their tenancy. */
+/** Invariant I6 for households: meter readings are never stored in plaintext and are erased with the tenancy key. */
 class ForgettingTest {
 
     private static final Instant NOON = Instant.parse("2027-03-01T12:00:00Z");
@@ -56,7 +56,7 @@ class ForgettingTest {
     private final SetClock clock = new SetClock(NOON);
     private TrialTwin twin;
 
-    /** The home's meter is described in the very entry that has its first reading. */
+    /** The home's meter is described in the same entry as its first reading. */
     @BeforeEach
     void start() {
         twin = TrialTwin.start(folder.resolve("leader"), clock);
@@ -74,7 +74,7 @@ class ForgettingTest {
         return new Reading(meter.id(), Terms.ENERGY, NOON.plusSeconds(sequence), kwh, sequence, quality);
     }
 
-    /** By every way that the twin's own parts have. */
+    /** Collects the meter's readings through every internal query method. */
     private static List<Reading> all(Mirror mirror, Entity meter) {
         List<Reading> all = new ArrayList<>(mirror.readings(meter.id(), Terms.ENERGY, Instant.MIN, Instant.MAX, 9));
         all.addAll(mirror.now().reported(meter.id()).values());

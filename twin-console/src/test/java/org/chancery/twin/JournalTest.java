@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What is appended is committed once and in order, or its caller is told that it is not. */
+/** Appended events are committed once and in order, or the caller gets an error. */
 class JournalTest {
 
     private static final Instant NOON = Instant.parse("2027-03-01T12:00:00Z");
@@ -72,7 +72,7 @@ class JournalTest {
     @Test
     void whatComesWhileAnEntryIsOnItsWaySharesTheNext() throws InterruptedException {
         List<Thread> callers = new ArrayList<>();
-        synchronized (twin.ledger()) { // the quorum is slow
+        synchronized (twin.ledger()) { // simulates a slow quorum
             for (Reading reading : readings(0, 20)) {
                 Thread caller = Thread.ofPlatform().start(() -> twin.append(reading));
                 Until.holds("it waits for its answer", () -> caller.getState() == Thread.State.WAITING);

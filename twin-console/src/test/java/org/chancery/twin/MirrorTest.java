@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKTReader;
 
-/** What each kind of event means to the mirror. */
+/** Tests the effect of each event type on the read model. */
 class MirrorTest {
 
     private static final Instant NOON = Instant.parse("2027-03-01T12:00:00Z");

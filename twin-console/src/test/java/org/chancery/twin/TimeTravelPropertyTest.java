@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two hours of a random city, of which every minute is recorded as it shows. The state at fifty random minutes, and the
- * history, equal what was recorded, whatever befalls the node.
+ * Records the state of a random city every minute for two hours. After any node failure, the state at fifty random
+ * minutes and the history must match the recording.
  */
 class TimeTravelPropertyTest {
 
@@ -119,7 +119,7 @@ class TimeTravelPropertyTest {
         return order;
     }
 
-    /** Late by minutes; one in fifty by a clock that is days off. */
+    /** Readings are up to ten minutes late; one in fifty has a timestamp that is days off. */
     private Reading reading(String device) {
         long off = random.nextInt(50) == 0 ? random.nextLong(-1L << 29, 1L << 29) : -random.nextInt(600_000);
         Reading reading = new Reading(
@@ -163,7 +163,7 @@ class TimeTravelPropertyTest {
         return twin.config().folder().resolve("history.sqlite");
     }
 
-    /** @return how many entries it read again */
+    /** @return the number of entries replayed */
     private long restart(Work meanwhile) {
         long before = twin.ledger().read();
         twin.restart(() -> {

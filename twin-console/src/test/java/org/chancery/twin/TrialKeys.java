@@ -8,14 +8,14 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.HouseholdKeys;
 
-/** Households' keys in memory, which all nodes of a {@link TrialLedger} share. */
+/** In-memory household keys, shared by all nodes of a {@link TrialLedger}. */
 public final class TrialKeys implements HouseholdKeys {
 
     private final Map<String, Integer> tenancies = new HashMap<>();
     private final Map<Map.Entry<String, Integer>, byte[]> secrets = new HashMap<>();
     private final SecureRandom random = new SecureRandom();
 
-    /** The next household moves in. */
+    /** Starts a new tenancy for the device. */
     public synchronized void move(String device) {
         tenancies.put(device, tenancy(device) + 1);
     }

@@ -22,10 +22,13 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SideLedgers;
 
-/** A side ledger in memory that several nodes share: as much of one as the twin uses. It seals and anchors nothing. */
+/**
+ * An in-memory side ledger shared by several nodes. Implements only what the twin uses, without encryption or
+ * anchoring.
+ */
 public final class TrialLedger {
 
-    /** What becomes of the next entry. */
+    /** A failure to inject into the next append. */
     public enum Mishap {
         ANSWER_LOST,
         ENTRY_LOST
@@ -44,7 +47,7 @@ public final class TrialLedger {
         return keys;
     }
 
-    /** Empty for no quorum. */
+    /** Sets the leader; empty simulates loss of quorum. */
     public synchronized void lead(Optional<String> node) {
         leader = node;
         term++;
@@ -58,12 +61,16 @@ public final class TrialLedger {
         return List.copyOf(leaves);
     }
 
-    /** How many leaves the nodes have read in order. */
+    /** Returns the number of leaves that the nodes have read sequentially. */
     public synchronized long read() {
         return read;
     }
 
-    /** Loses all but so many, as a power cut or an old backup does. @return what was lost */
+    /**
+     * Truncates the log, as a power cut or an old backup would.
+     *
+     * @return the removed leaves
+     */
     public synchronized List<Leaf> cutTo(int size) {
         List<Leaf> lost = List.copyOf(leaves.subList(size, leaves.size()));
         leaves.subList(size, leaves.size()).clear();
@@ -71,7 +78,7 @@ public final class TrialLedger {
         return lost;
     }
 
-    /** Writes behind the twin's back. */
+    /** Appends an entry directly, bypassing the twin. */
     public synchronized Committed put(Entry entry) {
         if (!byId.containsKey(entry.id())) {
             Leaf leaf = new Leaf(leaves.size(), term, entry.id(), entry.publicPart(), entry.privatePart());

@@ -10,7 +10,8 @@ import org.chancery.engine.Actor;
 import org.chancery.twin.state.Replica;
 
 /**
- * The real journal and mirror of one node over a ledger in memory, without an engine. Proofs stay empty, as before an anchor.
+ * One node's real journal and read model on an in-memory ledger, without an engine. Proofs are always empty, as before
+ * anchoring.
  */
 public final class TrialTwin implements AutoCloseable {
 
@@ -19,7 +20,11 @@ public final class TrialTwin implements AutoCloseable {
     private final Replica.Tuning tuning;
     private Replica replica;
 
-    /** A node that leads a new journal. @param folder a temporary one */
+    /**
+     * Starts a node as the leader of a new journal.
+     *
+     * @param folder a temporary directory
+     */
     public static TrialTwin start(Path folder, Clock clock) {
         return start(folder, clock, Replica.Tuning.USUAL.chapterEvents());
     }
@@ -41,7 +46,7 @@ public final class TrialTwin implements AutoCloseable {
         replica = Replica.start(config, ledger.of(config.folder().toString()), ledger.keys(), () -> {}, tuning);
     }
 
-    /** Another node of the same journal, which does not lead. */
+    /** Starts a standby node on the same journal. */
     public TrialTwin standby(Path folder) {
         return new TrialTwin(ledger, new TwinConfig(folder, config.clock()), tuning);
     }
@@ -50,17 +55,17 @@ public final class TrialTwin implements AutoCloseable {
         return replica;
     }
 
-    /** With what personal devices report, as the twin's own parts have it. */
+    /** Returns the internal read model, which includes readings from personal devices. */
     public Mirror mirror() {
         return replica.mirror();
     }
 
-    /** As {@link Replica#current}. */
+    /** See {@link Replica#current}. */
     public Mirror current() {
         return replica.current();
     }
 
-    /** As {@link Twin#mirror}. */
+    /** See {@link Twin#mirror}. */
     public Mirror mirror(Actor actor) {
         return replica.mirror(actor);
     }
@@ -87,12 +92,12 @@ public final class TrialTwin implements AutoCloseable {
         Until.holds("it is writable", replica::isWritable);
     }
 
-    /** No node is writable until one is told to {@link #lead}. */
+    /** No node is writable until {@link #lead} is called on one. */
     public void loseQuorum() {
         ledger.lead(Optional.empty());
     }
 
-    /** Ends it, does something meanwhile, and starts it again: ask for its journal and mirror anew. */
+    /** Stops the node, runs the action and restarts it. Callers must fetch the journal and read model again. */
     public void restart(Runnable meanwhile) {
         replica.close();
         meanwhile.run();

@@ -9,7 +9,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.time.Instant;
 
-/** Who may use what in the twin. */
+/** Dependency rules for the twin. */
 @AnalyzeClasses(packages = "org.chancery.twin", importOptions = ImportOption.DoNotIncludeTests.class)
 class TwinArchitectureTest {
 

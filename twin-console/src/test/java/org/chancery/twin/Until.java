@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for what another thread brings about. */
+/** Polls for a condition that another thread fulfils. */
 final class Until {
 
     private Until() {}
@@ -13,7 +13,7 @@ final class Until {
         holds(what, Duration.ofMinutes(1), Duration.ofMillis(2), condition);
     }
 
-    /** For work that takes long, and which a condition that asks a database must leave the cores to. */
+    /** For long-running work. Polls less often, so that a condition that queries a database does not starve it. */
     static void isDone(String what, BooleanSupplier condition) {
         holds(what, Duration.ofMinutes(4), Duration.ofMillis(50), condition);
     }

@@ -29,8 +29,8 @@ import org.chancery.processes.city.CityServices;
 import org.chancery.rules.TestCalendar;
 
 /**
- * A town on SUMO under the real engine and twin, over MQTT and TLS. The ledgers are in memory, so no pause costs an
- * election; and the town's time stands while a case works, so a slow machine only takes longer.
+ * A SUMO city connected to the real engine and twin over MQTT and TLS. The ledgers are in memory, so pauses cause no
+ * elections. Simulated time stops while a case is working, so a slow machine only takes longer.
  */
 final class WatchedTown implements AutoCloseable {
 
@@ -39,7 +39,7 @@ final class WatchedTown implements AutoCloseable {
     /** A working day's morning. */
     static final Instant BEGIN = Instant.parse("2026-12-01T00:00:00Z");
 
-    /** Where a case of P19 waits for time to pass, or for a person. */
+    /** The steps at which a traffic relief case waits for a timer or a user. */
     private static final Set<String> AT_REST = Set.of("hold", "settle", "pause", "override", "choose", "mend");
 
     private static final int AT_ONCE = 30;
@@ -47,7 +47,7 @@ final class WatchedTown implements AutoCloseable {
     final Engine engine;
     final SimulatedCity town;
 
-    /** Every stage of every order, of whichever case. */
+    /** Every stage of every device command, across all cases. */
     final List<Order> stages = new CopyOnWriteArrayList<>();
 
     private final SetClock clock = new SetClock(BEGIN);
@@ -76,7 +76,7 @@ final class WatchedTown implements AutoCloseable {
         return Duration.between(BEGIN, clock.instant());
     }
 
-    /** Until it is so old; whatever a case has to do on the way, it does before the town goes on. */
+    /** Runs until this much time has elapsed, letting cases finish their work after each step. */
     void live(Duration until) {
         while (age().compareTo(until) < 0) {
             go((int) Math.min(AT_ONCE, until.minus(age()).toSeconds()));
@@ -84,7 +84,7 @@ final class WatchedTown implements AutoCloseable {
         }
     }
 
-    /** Until its cases of traffic wait. Orders are read back by the town's next second, so that one is let pass. */
+    /** Waits until all traffic cases are idle. Advances one second when commands need a read-back. */
     void rest() {
         Until.isDone("the office has done what is due", () -> {
             List<Order> open =
@@ -98,12 +98,12 @@ final class WatchedTown implements AutoCloseable {
         assertThat(engine.workload().incidents()).isZero();
     }
 
-    /** The reports of these seconds arrive together, and nothing waits for the office. */
+    /** Simulates these seconds and delivers their reports together, without waiting for the engine. */
     void go(int seconds) {
         town.steps(seconds, () -> clock.set(clock.instant().plusSeconds(1)));
     }
 
-    /** Each at its newest stage. */
+    /** Returns each command at its latest stage. */
     List<Order> orders() {
         Map<String, Order> newest = new HashMap<>();
         stages.forEach(stage -> newest.put(stage.id(), stage));
@@ -114,7 +114,7 @@ final class WatchedTown implements AutoCloseable {
         return engine.controlRoom().alerts().standing(AUDITOR, Optional.empty());
     }
 
-    /** Those that are open. */
+    /** Returns the service's open cases. */
     List<CityCase> cases(String service) {
         return dispatch().cases(AUDITOR, Optional.empty()).stream()
                 .filter(open -> open.service().equals(service))
@@ -129,7 +129,7 @@ final class WatchedTown implements AutoCloseable {
         return twin.mirror(AUDITOR);
     }
 
-    /** What a witness's judge, reading the whole main ledger, does not call lawful. */
+    /** Runs the conformance checker on the whole main ledger and returns all findings that are not conformant. */
     static List<Judgement> objections(Engine engine) {
         Judge judge = engine.judge();
         return LongStream.range(0, engine.ledger().head().size())

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a household's meter tells is shown to no person, by no method and at no moment. */
+/** Household meter readings are hidden from all users, in every query and for every point in time. */
 class WithholdingTest {
 
     private static final Instant NOON = Instant.parse("2027-03-01T12:00:00Z");
@@ -38,7 +38,7 @@ class WithholdingTest {
     private final SetClock clock = new SetClock(NOON);
     private TrialTwin twin;
 
-    /** The home's meter is flagged a minute after it has reported. */
+    /** The home's meter is flagged as personal a minute after its first report. */
     @BeforeEach
     void start() {
         twin = TrialTwin.start(folder, clock);

@@ -9,10 +9,10 @@ import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 
-/** Gives an alert its case, in the transaction that notes it: so neither is ever there without the other knowing. */
+/** Links an alert to a case in the transaction that records the step, so the two are always consistent. */
 record AlertCases(Dispatch dispatch) {
 
-    /** Two cases about one thing would give orders against each other. */
+    /** Reuses an open case with the same subject, because two cases could issue conflicting commands. */
     void give(Pen pen, Course alert, String reason) {
         Breach breach = alert.breach();
         dispatch.cases(pen.actor(), Optional.empty()).stream()

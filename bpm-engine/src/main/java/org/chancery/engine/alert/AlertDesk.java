@@ -28,7 +28,7 @@ import org.chancery.engine.identity.ActId;
 import org.chancery.engine.identity.Acting;
 import org.chancery.engine.organisation.StaffTable;
 
-/** {@link Alerts} over one engine. */
+/** Implements {@link Alerts} for one engine. */
 public final class AlertDesk implements Alerts {
 
     private static final Duration LONGEST_SILENCE = Duration.ofDays(7);
@@ -46,11 +46,11 @@ public final class AlertDesk implements Alerts {
     private final UnaryOperator<String> ground;
     private final InstantSource clock;
 
-    /** Only the leader writes, so a lock in its memory will do; by subject, so that others' commits go side by side. */
+    /** In-memory locks suffice because only the leader writes. Striped by subject for concurrent commits. */
     private final List<Lock> locks =
             Stream.<Lock>generate(ReentrantLock::new).limit(64).toList();
 
-    /** @param ground gives a reason as it is recorded, and refuses one that looks as if it named a person */
+    /** @param ground normalises a reason and rejects one that appears to identify a person */
     public AlertDesk(Transactions transactions, Dispatch dispatch, UnaryOperator<String> ground, InstantSource clock) {
         this.transactions = transactions;
         this.cases = new AlertCases(dispatch);
@@ -168,7 +168,7 @@ public final class AlertDesk implements Alerts {
         whileStanding(operator, id, (pen, course) -> {
             if (!course.isAcknowledged() || course.calling(operator.personId()).isPresent()) {
                 pen.write(Kind.ACKNOWLEDGED, said);
-            } else if (!said.isEmpty()) { // a colleague was faster, but what was written is not lost
+            } else if (!said.isEmpty()) { // already acknowledged by a colleague, but record this reason too
                 requireRoom(course);
                 pen.write(Kind.ACKNOWLEDGED, said);
             }
@@ -208,7 +208,7 @@ public final class AlertDesk implements Alerts {
         });
     }
 
-    /** For the leader's rounds. */
+    /** Escalates alerts that were not acknowledged in time. Runs as a background task on the leader. */
     public void escalateOverdue() {
         for (Course found : standing(Optional.empty())) {
             if (found.isOverdue(clock.instant())) {
@@ -279,7 +279,10 @@ public final class AlertDesk implements Alerts {
                 pen -> step.accept(pen, pen.table().get(id)));
     }
 
-    /** @param alert empty for the one that this record makes @return the record's id */
+    /**
+     * @param alert empty if this record creates the alert
+     * @return the record id
+     */
     private String record(Actor actor, String subject, Optional<String> alert, Consumer<Pen> step) {
         UUID record = ActId.next().orElseGet(UUID::randomUUID);
         String id = RecordId.text(record);

@@ -15,7 +15,7 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.alert.Course.Entry;
 import org.chancery.engine.casefile.Sql;
 
-/** {@code CH_ALERT} with its members and steps, within one transaction. */
+/** Accesses {@code CH_ALERT} and its member and step tables within one transaction. */
 record AlertTable(Connection connection) {
 
     private static final long EVER = Long.MAX_VALUE;
@@ -33,7 +33,7 @@ record AlertTable(Connection connection) {
         return read(EVER, "a.ID_ = ?", id).stream().findFirst().orElseThrow(() -> new NotFound("alert", id));
     }
 
-    /** Of this rule and subject, the one that stands; or else the one that cleared last. */
+    /** Returns the active alert for the rule and subject, or else the most recently cleared one. */
     Optional<Course> latest(String rule, String subject) {
         return Sql.ask(
                         connection,
@@ -47,7 +47,7 @@ record AlertTable(Connection connection) {
                 .map(this::get);
     }
 
-    /** Without its members and steps. */
+    /** Inserts an alert without its members and steps. */
     void insert(String id, Breach breach, Instant at) {
         Sql.change(
                 connection,
@@ -65,7 +65,7 @@ record AlertTable(Connection connection) {
                 at);
     }
 
-    /** @param place how many it has before them */
+    /** @param place the number of existing members */
     void members(String id, long place, List<String> devices, Instant at) {
         for (String device : devices) {
             Sql.change(
@@ -99,12 +99,12 @@ record AlertTable(Connection connection) {
         Sql.change(connection, "update CH_ALERT set CLEARED_AT_ = ? where ID_ = ?", at, id);
     }
 
-    /** One that is raised or cleared between the questions is left out. */
+    /** Loads matching alerts. An alert raised or cleared between the queries is omitted. */
     private List<Course> read(long until, String where, Object... values) {
         Map<String, List<String>> members =
                 parts("CH_ALERT_MEMBER", row -> row.getString("DEVICE_"), until, where, values);
         if (members.isEmpty()) {
-            return List.of(); // all that an office without a city pays for its rounds
+            return List.of(); // without a city, the background task costs only this query
         }
         Map<String, Instant> ends = ends(until, where, values);
         Map<String, List<Entry>> steps = parts(

@@ -14,17 +14,17 @@ import org.chancery.engine.Alerts.State;
 import org.chancery.engine.Alerts.Step;
 
 /**
- * An alert with its steps up to some moment, the first of which raised it.
+ * An alert and its steps up to a given time. The first step raised it.
  *
- * @param ends of those of its cases that had ended by then, by their numbers
+ * @param ends end times of its cases that had ended by then, by case number
  */
 record Course(String id, Breach breach, List<Entry> entries, Map<String, Instant> ends) {
 
-    /** How long an alert of each priority waits to be acknowledged. */
+    /** The acknowledgement timeout for each priority. */
     private static final List<Duration> PATIENCE =
             List.of(Duration.ofMinutes(5), Duration.ofMinutes(15), Duration.ofHours(1), Duration.ofHours(4));
 
-    /** Between a case and the next. It doubles, so that whoever said no is asked ever more seldom. */
+    /** Initial delay before another case is opened. It doubles, so staff who declined are asked less often. */
     private static final Duration RESPITE = Duration.ofMinutes(15);
 
     private static final int MOST_DOUBLINGS = 4;
@@ -66,14 +66,14 @@ record Course(String id, Breach breach, List<Entry> entries, Map<String, Instant
         return isAcknowledged() ? State.ACKNOWLEDGED : State.RAISED;
     }
 
-    /** Since it was last escalated. */
+    /** Returns whether the alert was acknowledged since its last manual escalation. */
     boolean isAcknowledged() {
         return last(Kind.ACKNOWLEDGED, Kind.ESCALATED)
                 .filter(entry -> entry.kind() == Kind.ACKNOWLEDGED)
                 .isPresent();
     }
 
-    /** The step that asks for this operator, silence aside; see {@link Alerts#calls}. */
+    /** Returns the step that needs this operator's attention, ignoring silences; see {@link Alerts#calls}. */
     Optional<Entry> calling(String person) {
         Optional<Entry> assigned = last(Kind.ASSIGNED)
                 .filter(entry -> entry.detail().equals(person))
@@ -102,19 +102,19 @@ record Course(String id, Breach breach, List<Entry> entries, Map<String, Instant
                 .map(ended -> ended.plus(RESPITE.multipliedBy(1L << Math.min(cases() - 1, MOST_DOUBLINGS))));
     }
 
-    /** How many it has opened or joined. */
+    /** Returns the number of cases that the alert has opened or joined. */
     long cases() {
         return of(Kind.CASE_OPENED, Kind.CASE_JOINED).count();
     }
 
-    /** The step whose silence lasts at this moment. */
+    /** Returns the silence step in effect at the given time. */
     Optional<Entry> silence(Instant moment) {
         return last(Kind.SILENCED).filter(entry -> end(entry).isAfter(moment));
     }
 
     /**
-     * Once, or every lamp that is left overnight would rank with a jam. The wait begins anew with an escalation by hand,
-     * and when a silence ends.
+     * Returns whether automatic escalation is due. It happens only once, or a faulty lamp left overnight would rank
+     * with a traffic jam. The timeout restarts on manual escalation and when a silence ends.
      */
     boolean isOverdue(Instant now) {
         Instant since = Stream.concat(

@@ -2,7 +2,7 @@ package org.chancery.engine.alert;
 
 import java.util.Locale;
 
-/** What can happen to an alert. */
+/** The events in an alert's life cycle. */
 enum Kind {
     RAISED,
     JOINED,
@@ -16,7 +16,7 @@ enum Kind {
     CLEARED,
     LAPSED;
 
-    /** The type of its transition. */
+    /** Returns the transition type used in ledger records. */
     String type() {
         return "alert-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -8,7 +8,7 @@ import org.chancery.engine.alert.Course.Entry;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.gate.Transition;
 
-/** Writes somebody's step of an alert into its table and into the record of the running transaction. */
+/** Writes an actor's step to the alert tables and to the current transaction's ledger record. */
 record Pen(Connection connection, Actor actor, String alert, Instant now) {
 
     AlertTable table() {
@@ -19,7 +19,7 @@ record Pen(Connection connection, Actor actor, String alert, Instant now) {
         write(kind, reason, "", UnaryOperator.identity());
     }
 
-    /** @param telling adds what the public record says besides */
+    /** @param telling adds further fields to the public transition */
     void write(Kind kind, String reason, String detail, UnaryOperator<Transition> telling) {
         table().step(alert, new Entry(kind, now, actor.personId(), reason, detail));
         Transition told =

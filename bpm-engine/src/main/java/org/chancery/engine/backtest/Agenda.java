@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 import org.chancery.engine.Backtests.Reason;
 
-/** The time of a trial, and what its tokens wait for. */
+/** The clock and event queue of a simulation. */
 final class Agenda {
 
-    /** Within a moment, timers come after what the records tell. */
+    /** Sorts timers after recorded events with the same timestamp. */
     static final long LAST = Long.MAX_VALUE;
 
     private static final Duration A_CENTURY = Duration.ofDays(36_525);
 
-    /** @param follows the variable whose date it is, or empty */
+    /** @param follows the variable that supplies its date; empty if none */
     private record Due(Instant at, long leaf, int entered, String follows, Token of, Runnable act) {}
 
     private final Deque<Due> atOnce = new ArrayDeque<>();
@@ -37,12 +37,12 @@ final class Agenda {
         return now;
     }
 
-    /** Before all else: the engine follows one way as far as it leads, and then the next. */
+    /** Schedules an action ahead of all others, because the engine executes paths depth-first. */
     void first(Token of, Runnable act) {
         atOnce.push(new Due(now, 0, 0, "", of, act));
     }
 
-    /** @param leaf orders what comes at the same moment as the records did */
+    /** @param leaf orders simultaneous events as they were recorded */
     void at(Instant at, long leaf, Token of, Runnable act) {
         later.add(new Due(at, leaf, entered++, "", of, act));
     }
@@ -51,7 +51,7 @@ final class Agenda {
         later.add(new Due(at, LAST, entered++, follows, of, act));
     }
 
-    /** Timers on a date of the legal clock move with it. */
+    /** Reschedules the timers that are bound to a legal clock deadline. */
     void move(String variable, Instant to) {
         List<Due> following =
                 later.stream().filter(due -> due.follows().equals(variable)).toList();
@@ -59,7 +59,7 @@ final class Agenda {
         following.forEach(due -> timer(to, variable, due.of(), due.act()));
     }
 
-    /** @return false if nothing is left that takes no time */
+    /** @return false if no immediate action is left */
     boolean stepAtOnce() {
         Due next = atOnce.poll();
         if (next != null && !next.of().isGone()) {
@@ -68,7 +68,7 @@ final class Agenda {
         return next != null;
     }
 
-    /** @return false if nothing more comes up to the horizon */
+    /** @return false if no event is left up to the horizon */
     boolean advance(Optional<Instant> horizon) {
         Due next = later.poll();
         while (next != null && next.of().isGone()) {

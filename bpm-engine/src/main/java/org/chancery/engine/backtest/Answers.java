@@ -15,7 +15,7 @@ import org.chancery.engine.backtest.Effect.Assigned;
 import org.chancery.engine.conformance.Node;
 import org.chancery.engine.model.Template;
 
-/** What people, workers and works answer in a trial: what they answered in the case, or else what can be assumed. */
+/** Supplies the results of users, workers and handlers in a simulation: recorded if possible, else assumed. */
 final class Answers {
 
     private static final Set<String> DUE = Set.of(Limits.PROMISED_DUE, Limits.STATUTORY_DUE);
@@ -25,7 +25,7 @@ final class Answers {
     private final Plan own;
     private final Course course;
     private final Habits habits;
-    /** Names of the recorded values that people and workers have given so far. */
+    /** Names of the recorded values that users and workers have supplied so far. */
     private final Set<String> given = new HashSet<>();
 
     /** @param own the version under which the case was recorded */
@@ -37,14 +37,14 @@ final class Answers {
         given.addAll(names(past.whole));
     }
 
-    /** Whether the case's version asked the same at an element or flow of this id. */
+    /** Returns whether the element or flow has the same signature in the case's own version. */
     boolean wasAsked(String id) {
         return own.detail(id)
                 .map(Detail::question)
                 .equals(course.plan.detail(id).map(Detail::question));
     }
 
-    /** What a listener of a flow or of the process did, the records tell with the visit before it. */
+    /** Stops if flow or process listeners changed, because records merge their effects into the previous activity. */
     void requireSameListeners(String id) {
         if (!wasAsked(id)
                 && Stream.of(own, course.plan)
@@ -54,18 +54,18 @@ final class Answers {
         }
     }
 
-    /** The same visit in the case. */
+    /** Returns the corresponding activity instance in the recorded case. */
     Optional<Past.Visit> recorded(Node node, int nth) {
         return wasAsked(node.id()) ? past.visit(node.id(), nth) : Optional.empty();
     }
 
-    /** The application, as this start event's form would have taken it. */
+    /** Returns the application's data, adapted to this start event's form. */
     List<Effect> application(Node start) {
         Optional<Node> then = own.model().start(own.model().process());
         return asAskedNow(past.whole.effects, own.detail(then.orElseThrow()), course.plan.detail(start));
     }
 
-    /** How long a step is taken to last that the case never had. */
+    /** Returns the assumed duration of a step that the case never executed. */
     Duration assumed(Node node) {
         course.askedHabits = true;
         Optional<Duration> typical = habits.typical(node.id(), course.plan.detail(node));
@@ -75,7 +75,7 @@ final class Answers {
         return takes;
     }
 
-    /** What a visit does that ends now, mappings and decisions aside. */
+    /** Returns the effects of an activity instance that ends now, excluding mappings and decisions. */
     List<Effect> at(Node node, int nth, Instant now) {
         Detail detail = course.plan.detail(node);
         Optional<Past.Visit> visit = recorded(node, nth).filter(Past.Visit::completed);
@@ -99,7 +99,7 @@ final class Answers {
         return effects;
     }
 
-    /** @param effects what the records tell of the visit, if the case {@code had} it */
+    /** @param effects the activity instance's recorded effects, if the case executed it */
     private List<Effect> byTemplate(Node node, boolean had, List<Effect> effects) {
         switch (course.plan.template(node).orElseThrow(() -> new Undecided(Reason.STUCK, node.id()))) {
             case Template.Notify notify -> {
@@ -108,7 +108,7 @@ final class Answers {
             }
             case Template.StartClock(Limits limits) -> {
                 effects.removeIf(Effect.ClockStarted.class::isInstance);
-                if (course.clocks.ran.isEmpty()) { // a case that comes here again gains no time
+                if (course.clocks.ran.isEmpty()) { // reaching this step again does not restart the clock
                     effects.addAll(0, unknown(Stream.of("calendarProvisional")));
                     effects.add(new Effect.ClockStarted(limits.promised(), limits.statutory(), false));
                 }
@@ -127,7 +127,7 @@ final class Answers {
         List<Effect> effects = new ArrayList<>(visit.effects);
         then.inputs().keySet().forEach(name -> removeFirst(effects, name));
         then.outputs().keySet().forEach(name -> removeFirst(effects.reversed(), name));
-        if (effects.stream().anyMatch(Effect.ClockStarted.class::isInstance)) { // they are counted anew
+        if (effects.stream().anyMatch(Effect.ClockStarted.class::isInstance)) { // the deadlines are recalculated
             effects.removeIf(effect ->
                     effect instanceof Effect.Dated || effect instanceof Assigned set && DUE.contains(set.name()));
         }
@@ -139,7 +139,7 @@ final class Answers {
         return asAskedNow(effects, then, course.plan.detail(node));
     }
 
-    /** A work may have counted a date from the day on which it ran. */
+    /** Invalidates recorded dates, because a handler may have derived them from the day on which it ran. */
     private static Effect atAnotherTime(Effect effect, Node node) {
         return switch (effect) {
             case Effect.Dated dates -> throw new Undecided(Reason.CLOCK, node.id());
@@ -155,7 +155,7 @@ final class Answers {
                 .ifPresent(effects::remove);
     }
 
-    /** Without the fields that are asked no more; those that are new are unknown. */
+    /** Drops fields that were removed from the form and marks new ones as unknown. */
     private static List<Effect> asAskedNow(List<Effect> recorded, Detail then, Detail now) {
         List<Effect> effects = new ArrayList<>(recorded);
         effects.removeIf(effect -> effect instanceof Assigned set
@@ -175,7 +175,7 @@ final class Answers {
                         .stream());
     }
 
-    /** A work that told the outcome summed up what had been answered: with an answer more or less it may tell another. */
+    /** Stops if a handler that set the outcome now has more or fewer inputs, since its result could differ. */
     private void requireSameGrounds(Node node, Past.Visit work) {
         if (work.effects.stream().noneMatch(effect -> effect instanceof Effect.Stated said && said.isOutcome())) {
             return;

@@ -22,7 +22,7 @@ import org.chancery.engine.shard.Jurisdictions;
 import org.chancery.engine.shard.ShardCopies;
 import org.chancery.engine.shard.ShardCopy;
 
-/** The runs of one node: two at once, each on a thread of its own, and the last few that have ended. */
+/** Manages a node's backtests. Runs up to two at once on dedicated threads and retains the last few. */
 public final class BacktestDesk implements Backtests {
 
     private static final int AT_ONCE = 2;
@@ -32,7 +32,7 @@ public final class BacktestDesk implements Backtests {
     private final ShardCopies shards;
     private final Optional<Counting> counting;
     private final InstantSource clock;
-    /** The newest first. */
+    /** Newest first. */
     private final List<Job> jobs = new ArrayList<>();
 
     public BacktestDesk(DeployedModels models, ShardCopies shards, Optional<Counting> counting, InstantSource clock) {

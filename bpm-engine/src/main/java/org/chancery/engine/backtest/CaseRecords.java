@@ -9,17 +9,17 @@ import org.chancery.engine.gate.PrivatePart;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
-/** Where in the ledger a case is told of. The database says no more than that; all else is read from the leaves. */
+/** The ledger indexes of a case's records. Only these come from the database; the rest is read from leaves. */
 public record CaseRecords(byte[] salt, String pseudonym, List<Long> leaves) {
 
-    /** @param rootId of the case's root process instance */
+    /** @param rootId id of the case's root process instance */
     public static CaseRecords of(Connection connection, String number, String rootId) {
         CaseLeaves leaves = new CaseLeaves(connection);
         return new CaseRecords(
                 leaves.salt(rootId).orElseThrow(), leaves.pseudonym(rootId).orElseThrow(), leaves.of(number));
     }
 
-    /** Its transitions, oldest first. */
+    /** Reads the case's transitions, oldest first. */
     List<Told> read(Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening) {
         return leaves.stream()
                 .map(ledger::leaf)

@@ -10,10 +10,13 @@ import org.chancery.engine.Deadlines.Pause;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Limits;
 
-/** The legal clock of a trial, counted anew by the office's calendar. Pauses and extensions come when they came. */
+/**
+ * The legal clock of a simulation, recalculated with the office's calendar. Pauses and extensions keep their recorded
+ * times.
+ */
 final class Clocks {
 
-    /** @param closed when the next one began; empty for the last */
+    /** @param closed when the next clock started; empty for the last */
     record Ran(Effect.Dated dates, Optional<Instant> closed) {}
 
     final List<Ran> ran = new ArrayList<>();
@@ -42,10 +45,10 @@ final class Clocks {
         return dates;
     }
 
-    /** @param act a pause, its end, or an extension */
+    /** @param act a pause, resumption or extension */
     Effect.Dated apply(Told act) {
         Effect.ClockStarted running = limits.orElseThrow(Clocks::uncounted);
-        if (!running.movable()) { // the engine would have refused it
+        if (!running.movable()) { // the engine would have rejected it
             return ran.getLast().dates();
         }
         if (act.type().equals("clock-extended")) {

@@ -21,7 +21,7 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.conformance.Node;
 import org.chancery.engine.conformance.Values;
 
-/** What differs between two trials of a case, and what that is to its applicant. */
+/** The differences between two simulations of a case, and their effect on the applicant. */
 final class Comparison {
 
     private static final Duration MOMENT = Duration.ofSeconds(1);
@@ -34,8 +34,8 @@ final class Comparison {
     private boolean decidedOtherwise;
 
     /**
-     * @param publicFacts of the case's own version: a draft may call anything public
-     * @param now up to which an open case was played
+     * @param publicFacts from the case's own version, because a draft could declare anything public
+     * @param now the time up to which an open case was simulated
      */
     Comparison(Course before, Course after, Set<String> publicFacts, Instant filed, Instant now) {
         this.before = before;
@@ -59,14 +59,14 @@ final class Comparison {
         return found;
     }
 
-    /** By how much; empty if it takes as long, or does not end both times. */
+    /** Returns the change in duration; empty if it is unchanged or either simulation did not end. */
     Optional<Duration> longer() {
         return before.ended
                 .flatMap(then -> after.ended.map(end -> Duration.between(then, end)))
                 .filter(change -> change.abs().compareTo(MOMENT) >= 0);
     }
 
-    /** Of two trials that ended. */
+    /** Returns the verdict. Both simulations must have ended. */
     Verdict verdict() {
         int gain = granted(after.status) - granted(before.status);
         if (gain == 0 && before.status == after.status && !decidedOtherwise) {
@@ -88,7 +88,7 @@ final class Comparison {
         for (String output : both(then, now)) {
             List<String> one = then.getOrDefault(output, List.of());
             List<String> other = now.getOrDefault(output, List.of());
-            // one that has not come to its end may yet come to the rest
+            // an unfinished simulation may still produce the remaining outputs
             int common = Math.min(one.size(), other.size());
             one = after.ended.isEmpty() ? one.subList(0, common) : one;
             other = before.ended.isEmpty() ? other.subList(0, common) : other;

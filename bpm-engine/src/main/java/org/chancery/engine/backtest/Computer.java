@@ -20,13 +20,13 @@ import org.chancery.engine.conformance.Feel;
 import org.chancery.engine.conformance.Node;
 import org.chancery.engine.conformance.Truth;
 
-/** Evaluates the conditions, mappings, timers and decisions of one trial, within a budget. */
+/** Evaluates the conditions, mappings, timers and decisions of one simulation, within a budget. */
 final class Computer {
 
     private static final Pattern VARIABLE = Pattern.compile("\\s*[#$]\\{\\s*([A-Za-z_]\\w*)\\s*}\\s*");
     private static final Set<String> LITERALS = Set.of("true", "false", "null");
 
-    /** Moves, expressions and cells of tables; a case of P01 takes some hundred. */
+    /** Counts token moves, expressions and table cells. A business registration uses a few hundred. */
     private static final int BUDGET = 50_000;
 
     private static final int LONGEST_CHAIN = 100;
@@ -40,7 +40,7 @@ final class Computer {
         this.plan = plan;
     }
 
-    /** @throws Undecided if the trial has taken so much that it will hardly end */
+    /** @throws Undecided if the budget is exhausted, which suggests an infinite loop */
     void spend(long units, String element) {
         spent += units;
         if (spent > BUDGET) {
@@ -48,7 +48,7 @@ final class Computer {
         }
     }
 
-    /** @throws Undecided unless it is known */
+    /** @throws Undecided if the value is unknown */
     static Object known(Truth truth, String element) {
         if (truth.known()) {
             return truth.value();
@@ -68,7 +68,7 @@ final class Computer {
         throw new Undecided(Reason.STUCK, element);
     }
 
-    /** A mapping's value, which may be {@link Variables#UNKNOWN}: that matters only where it is read. */
+    /** Evaluates a mapping. The result may be {@link Variables#UNKNOWN}, which matters only if it is read. */
     Object value(Expression expression, Variables variables, String element) {
         spend(1, element);
         if (expression.language().isEmpty()) {
@@ -84,7 +84,7 @@ final class Computer {
         return value.known() ? value.value() : Variables.UNKNOWN;
     }
 
-    /** The name, if a text is {@code ${name}}. */
+    /** Returns the variable name if the text has the form {@code ${name}}. */
     static Optional<String> variable(String text) {
         Matcher variable = VARIABLE.matcher(text);
         return variable.matches() && !LITERALS.contains(variable.group(1))
@@ -92,7 +92,7 @@ final class Computer {
                 : Optional.empty();
     }
 
-    /** When a timer runs out that is set now. */
+    /** Returns when a timer that starts now will fire. */
     Instant due(Node timer, Variables variables, Instant now) {
         String text = timer.event().detail();
         Object value = value(new Expression(text, ""), variables, timer.id());
@@ -116,7 +116,7 @@ final class Computer {
         }
     }
 
-    /** Evaluates the decision that a step asks, after those on which it rests, and adds each to the others. */
+    /** Evaluates a step's decision after its required decisions, and appends each result to the list. */
     Decided decide(Node step, Variables variables, List<Decided> all) {
         decide(step.ruling().decision(), step.id(), variables.inner(), all, new HashSet<>());
         return all.getLast();

@@ -14,17 +14,17 @@ import org.chancery.engine.Backtests.Doubt;
 import org.chancery.engine.Cases.Status;
 import org.chancery.engine.conformance.Node;
 
-/** What became of a case in one trial. */
+/** The outcome of one simulation of a case. */
 final class Course {
 
     final Plan plan;
     final Clocks clocks;
-    /** How often each element that {@linkplain #counts counts} was completed. */
+    /** The number of completions of each {@linkplain #counts counted} element. */
     final Map<String, Integer> steps = new TreeMap<>();
-    /** How often each flow was taken from a gateway that {@linkplain #chooses chooses}. */
+    /** The number of times each flow from a {@linkplain #chooses choice} gateway was taken. */
     final Map<String, Integer> branches = new TreeMap<>();
 
-    /** By element, what a work of Java or a worker could read there each time. */
+    /** The variables visible to a Java handler or external worker in each execution, by element. */
     final Map<String, List<Map<String, Effect.Assigned>>> handed = new TreeMap<>();
 
     final List<Decided> decisions = new ArrayList<>();
@@ -34,7 +34,7 @@ final class Course {
     Optional<Instant> ended = Optional.empty();
     Optional<Doubt> doubt = Optional.empty();
     boolean readWithheld;
-    /** Whether it asked what other cases tell of a step. */
+    /** True if the simulation used step statistics from other cases. */
     boolean askedHabits;
 
     Course(Plan plan, Clocks clocks) {
@@ -52,7 +52,7 @@ final class Course {
         return node.is(Node.Kind.EXCLUSIVE, Node.Kind.INCLUSIVE) && node.out().size() > 1;
     }
 
-    /** An element at which a work of Java or a worker misses a value that it had in the other course, or gets another. */
+    /** Finds an element whose handler or worker lacks, or gets a different value for, an input of the other run. */
     Optional<String> handedOtherwise(Course other) {
         return other.handed.keySet().stream()
                 .filter(element -> {
@@ -66,7 +66,7 @@ final class Course {
                 .findFirst();
     }
 
-    /** Whether the records tell of the same steps, branches, decisions, status and deadlines. */
+    /** Returns whether the steps, branches, decisions, status and deadlines match the records. */
     boolean reproduces(Past past) {
         return doubt.isEmpty()
                 && status == past.status
@@ -88,7 +88,7 @@ final class Course {
         return !counts(node) || steps.getOrDefault(node.id(), 0) == completed;
     }
 
-    /** Decisions of different keys may come in any order. */
+    /** Compares the decisions. Those with different keys may occur in any order. */
     private boolean decidedAlike(Past past) {
         List<Decided> left = new ArrayList<>(decisions);
         for (Told told : past.decisions) {

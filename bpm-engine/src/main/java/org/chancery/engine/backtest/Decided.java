@@ -17,12 +17,12 @@ import org.chancery.engine.conformance.Truth;
 import org.chancery.engine.conformance.Values;
 
 /**
- * One decision, evaluated.
+ * The result of evaluating a decision.
  *
- * @param rules ids of the rows that answer
- * @param rows what each of them answers
- * @param outputs what the decision answers under each name
- * @param passedOn what decisions that rest on it read
+ * @param rules ids of the matched rules that have outputs
+ * @param rows the outputs of each of those rules
+ * @param outputs the decision's result by output name
+ * @param passedOn the values visible to dependent decisions
  */
 record Decided(
         Decision decision,
@@ -32,8 +32,8 @@ record Decided(
         Map<String, Object> passedOn) {
 
     /**
-     * @param inputs by id of the column
-     * @throws Undecided if the answer depends on something unknown, or the engine would fail
+     * @param inputs by column id
+     * @throws Undecided if the result depends on an unknown value or the engine would fail
      */
     static Decided of(Feel feel, String element, Decision decision, Map<String, Truth> inputs, Facts facts) {
         if (decision.outputs().isEmpty() || decision.rows().stream().anyMatch(row -> isRagged(decision, row))) {
@@ -71,12 +71,12 @@ record Decided(
         return values;
     }
 
-    /** As the engine hands it to a step's mappings. */
+    /** Returns the result in the form that the engine passes to a step's mappings. */
     List<Map<String, Object>> result() {
         return decision.aggregation().isEmpty() || rows.isEmpty() ? rows : List.of(new HashMap<>(outputs));
     }
 
-    /** @param recorded as {@link Told#decided} gives it */
+    /** @param recorded as returned by {@link Told#decided} */
     boolean agreesWith(Map<String, Object> recorded) {
         if (recorded.get("rules") instanceof List<?> hit && !Set.copyOf(hit).equals(Set.copyOf(rules))) {
             return false;
@@ -87,7 +87,7 @@ record Decided(
                         told.getValue(), like(told.getKey().substring("outputs.".length()), told.getValue())));
     }
 
-    /** An output in the form of a recorded one: records tell either the answer, or what each row adds to it. */
+    /** Returns an output in the recorded shape; records hold either the final result or each rule's value. */
     Object like(String name, Object recorded) {
         if (Values.same(outputs.get(name), recorded)) {
             return outputs.get(name);

@@ -19,16 +19,16 @@ import org.chancery.engine.model.Template;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
 /**
- * What a trial needs to know of an element or flow besides its place in the process.
+ * The properties of an element or flow that a simulation needs besides the process structure.
  *
- * @param work name of the work that it calls; empty if none
- * @param question the same for two elements whose answers can stand for each other
- * @param asks whether it waits for a person, a worker or a message
- * @param listens whether works run as its listeners
- * @param external whether a worker does it
- * @param answers the variables that its form, its worker or its message sets
+ * @param work name of the handler it calls; empty if none
+ * @param question equal for two elements whose results are interchangeable
+ * @param asks whether it waits for a user, worker or message
+ * @param listens whether handlers run as its listeners
+ * @param external whether it is an external task
+ * @param answers the variables that its form, worker or message sets
  * @param timer {@code timeDate}, {@code timeDuration}, {@code timeCycle} or empty
- * @param watched the only variable whose changes its condition heeds; empty for all
+ * @param watched the only variable whose changes trigger its condition; empty for all
  */
 record Detail(
         String work,
@@ -42,7 +42,7 @@ record Detail(
         String timer,
         String watched) {
 
-    /** @param forms by key, the variables that each sets */
+    /** @param forms the variables that each form sets, by form key */
     static Detail of(DomElement at, Map<String, Set<String>> forms) {
         DomElement event = at.getChildElements().stream()
                 .filter(child -> child.getLocalName().endsWith("EventDefinition"))
@@ -88,7 +88,7 @@ record Detail(
         Map<String, Expression> mappings = new LinkedHashMap<>();
         extensions(at, side).forEach(parameter -> {
             Optional<DomElement> inner = parameter.getChildElements().stream().findFirst();
-            // a list or a map passes for a language that nobody computes
+            // lists and maps are treated as an unsupported language
             String language = inner.map(
                             one -> one.getLocalName().equals("script") ? attribute(one, "scriptFormat") : "list")
                     .orElse("");
@@ -97,7 +97,7 @@ record Detail(
         return mappings;
     }
 
-    /** Whether it calls a work of Java, of which nothing is known but what it did in the cases. */
+    /** Returns whether it calls a Java handler, whose behaviour is known only from recorded cases. */
     boolean programmed() {
         return !work.isEmpty() && !work.equals("sendMessage") && !Template.WORKS.contains(work);
     }

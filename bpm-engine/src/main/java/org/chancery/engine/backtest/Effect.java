@@ -4,23 +4,23 @@ import java.time.Instant;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Limits;
 
-/** What a step did to its case. */
+/** A change that a step made to its case. */
 sealed interface Effect {
 
-    /** @param withheld whether it is no public fact */
+    /** @param withheld whether the value is not public */
     record Assigned(String name, Object value, boolean withheld) implements Effect {}
 
     record Stated(Cases.Status status) implements Effect {
 
-        /** Whether it says what became of the application. */
+        /** Returns whether the status is a final outcome of the application. */
         boolean isOutcome() {
             return status != Cases.Status.OPEN && status != Cases.Status.SUPPLEMENT_ASKED;
         }
     }
 
-    /** @param movable whether it may be paused or extended; the template's may not */
+    /** @param movable whether the clock may be paused or extended; false if started by the template */
     record ClockStarted(Limits.Days promised, Limits.Days statutory, boolean movable) implements Effect {}
 
-    /** Dates alone, without the limits from which they follow. */
+    /** Deadlines without the time limits they were derived from. */
     record Dated(Instant promised, Instant statutory) implements Effect {}
 }

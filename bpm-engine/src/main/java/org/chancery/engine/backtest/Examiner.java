@@ -13,7 +13,7 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.backtest.Tally.Tried;
 
-/** Tries case after case: under its own version, under the one in force, and under the draft. For one thread. */
+/** Simulates each case under its own version, the active version and the draft. Not thread-safe. */
 final class Examiner {
 
     private static final int MOST_VERSIONS = 16;
@@ -31,7 +31,7 @@ final class Examiner {
         this.setting = setting;
     }
 
-    /** @param first whether it is tried for the first time, and has yet to add to the habits */
+    /** @param first whether this is the first pass, in which the case is added to the step statistics */
     Tried examine(Filed filed, boolean first) {
         Past past = new Past(service, filed.read());
         if (past.byHand) {
@@ -87,7 +87,7 @@ final class Examiner {
         return new Tried(one, Optional.empty(), Set.of(), false, false);
     }
 
-    /** Empty if its files cannot be read by the rules of today. */
+    /** Loads a deployed version; empty if the current parser cannot read its files. */
     private Optional<Plan> version(Filed filed, int version) {
         if (versions.size() > MOST_VERSIONS) {
             versions.clear();

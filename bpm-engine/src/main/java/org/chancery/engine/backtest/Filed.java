@@ -7,10 +7,10 @@ import org.chancery.engine.Backtests.Order;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.shard.ShardCopy;
 
-/** A case that is to be tried, and the shard that has it. */
+/** A case selected for a backtest, with its shard. */
 record Filed(ShardCopy shard, String number, String rootId, Instant at) {
 
-    /** The newest of all these shards. */
+    /** Selects the newest matching cases across the shards. */
     static List<Filed> asOrdered(Order order, List<ShardCopy> shards) {
         String question = "select NUMBER_, ROOT_ID_, STARTED_AT_ from CH_CASE where SERVICE_ = ? and STARTED_AT_ >= ?"
                 + (order.open() ? "" : " and ENDED_AT_ is not null")

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the tried cases tell of a step, for those among them that never had it. */
+/** Step behaviour observed in the backtest's cases, used for cases that never executed the step. */
 final class Habits {
 
     private static final int MOST_DURATIONS = 1_001;
 
     private final Map<List<String>, List<Duration>> durations = new HashMap<>();
     private final Map<String, Set<String>> sets = new HashMap<>();
-    /** Works that were seen to state a status or to start a clock. */
+    /** Handlers that were observed to set a status or start a clock. */
     private final Set<String> deciding = new HashSet<>();
 
     /** @param own the case's version */
@@ -48,7 +48,7 @@ final class Habits {
         return median(durations.getOrDefault(List.of(element, detail.question()), List.of()));
     }
 
-    /** The variables that a work sets; empty if it was never seen, or does more than that. */
+    /** Returns the variables that a handler sets; empty if it was never observed or has other effects. */
     Optional<Set<String>> onlySets(String work) {
         return Optional.ofNullable(sets.get(work)).filter(names -> !deciding.contains(work));
     }

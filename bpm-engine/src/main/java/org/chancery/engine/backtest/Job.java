@@ -13,14 +13,14 @@ import org.chancery.engine.Edition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run. It holds one case at a time, and of the others what differs. Any thread may look at it. */
+/** A backtest run. It loads one case at a time and retains only the differences. Any thread may read its state. */
 final class Job {
 
     private static final Logger LOG = LoggerFactory.getLogger(Job.class);
 
     final String id = UUID.randomUUID().toString();
     final String by;
-    /** Hash of the files that are tried. */
+    /** Hash of the files under test. */
     final String files;
 
     final Edition.Deployed against;
@@ -30,7 +30,7 @@ final class Job {
     private final Tally tally = new Tally();
     private int halves;
     private volatile int done;
-    // Not by interrupting: that would close the files which the thread reads, for all who read them.
+    // A flag is used because an interrupt would close file channels shared with other readers.
     private volatile boolean cancelled;
     private volatile Optional<Result> result = Optional.empty();
     private volatile State state = State.RUNNING;
@@ -46,7 +46,7 @@ final class Job {
     void work(Examiner examiner, List<Filed> cases, List<String> shardsLeftOut) {
         State end = State.FAILED;
         try {
-            // What is assumed for a step must not depend on how many cases came before.
+            // Two passes, so that assumptions about a step do not depend on the order of cases.
             examine(examiner, examine(examiner, cases, true), false);
             result = cancelled ? Optional.empty() : Optional.of(tally.result(shardsLeftOut));
             end = result.isPresent() ? State.FINISHED : State.CANCELLED;
@@ -57,7 +57,7 @@ final class Job {
         }
     }
 
-    /** @return those that have to wait until all others are known */
+    /** @return the cases deferred until all others have been observed */
     private List<Filed> examine(Examiner examiner, List<Filed> cases, boolean first) {
         List<Filed> postponed = new ArrayList<>();
         for (int i = 0; i < cases.size() && !cancelled; i++) {
@@ -67,7 +67,7 @@ final class Job {
             } else {
                 tally.add(tried);
             }
-            // one that is read twice counts half each time
+            // a case evaluated twice counts half in each pass
             halves += !first || tried.askedHabits() ? 1 : 2;
             done = halves / 2;
         }
@@ -83,7 +83,7 @@ final class Job {
         return new Run(id, by, started, against, seen, done, total, seen == State.FINISHED ? result : Optional.empty());
     }
 
-    /** None before it is finished. */
+    /** Returns the case results; empty until the run has finished. */
     List<Case> cases(boolean all) {
         return state == State.FINISHED ? tally.cases(all) : List.of();
     }

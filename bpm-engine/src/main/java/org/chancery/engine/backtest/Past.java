@@ -13,13 +13,13 @@ import java.util.Set;
 import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Limits;
 
-/** What the records of a case tell: each visit with what was answered there and how long that took. */
+/** A case reconstructed from its records: each activity instance with its results and duration. */
 final class Past {
 
     private static final Set<String> BY_HAND = Set.of("modified", "edited", "course-changed", "restarted");
     private static final Set<String> OF_THE_CLOCK = Set.of("clock-paused", "clock-resumed", "clock-extended");
 
-    /** One stay at an element. */
+    /** An activity instance. */
     static final class Visit {
         final Told begin;
         final List<Effect> effects = new ArrayList<>();
@@ -33,7 +33,7 @@ final class Past {
             return end.filter(told -> !told.type().equals("cancelled")).isPresent();
         }
 
-        /** @param now up to which one that has not ended is counted */
+        /** @param now the end time to use if the instance is still active */
         Duration took(Instant now) {
             Duration took = Duration.between(begin.at(), end.map(Told::at).orElse(now));
             return took.isNegative() ? Duration.ZERO : took;
@@ -47,11 +47,11 @@ final class Past {
     final Map<String, List<Visit>> visits = new HashMap<>();
     final Map<String, Integer> flows = new HashMap<>();
     final List<Told> decisions = new ArrayList<>();
-    /** What people did to the legal clock. */
+    /** Pauses, resumptions and extensions of the legal clock. */
     final List<Told> clockActs = new ArrayList<>();
-    /** Of its process, in turn: more than one if it was migrated. */
+    /** The case's process versions in order; more than one if it was migrated. */
     final SequencedSet<Integer> versions = new LinkedHashSet<>();
-    /** The visit to the process itself, whose effects are the application. */
+    /** The process instance itself. Its effects are the application's data. */
     final Visit whole;
 
     Status status = Status.OPEN;
@@ -64,7 +64,7 @@ final class Past {
     private final List<Effect> unowned = new ArrayList<>();
     private Optional<Visit> current = Optional.empty();
 
-    /** @param all not none */
+    /** @param all must not be empty */
     Past(String service, List<Told> all) {
         this.service = service;
         whole = new Visit(all.getFirst());
@@ -74,7 +74,7 @@ final class Past {
             if (told.leaf() != leaf) {
                 leaf = told.leaf();
                 current = Optional.empty();
-                unowned.clear(); // dates that followed the clock
+                unowned.clear(); // discard deadline updates caused by the clock
             }
             take(told);
         }
@@ -84,7 +84,7 @@ final class Past {
         return visits.getOrDefault(element, List.of());
     }
 
-    /** @param nth from 0 */
+    /** @param nth zero-based */
     Optional<Visit> visit(String element, int nth) {
         return nth < at(element).size() ? Optional.of(at(element).get(nth)) : Optional.empty();
     }
@@ -153,7 +153,7 @@ final class Past {
         }
     }
 
-    /** An answer stands before the end of the visit that waited for it; what a work does, behind its beginning. */
+    /** Attributes effects to an activity: submitted values precede its end, and handler effects follow its start. */
     private void own(Visit visit) {
         visit.effects.addAll(unowned);
         unowned.clear();
@@ -164,7 +164,7 @@ final class Past {
         current.map(visit -> visit.effects).orElse(unowned).add(effect);
     }
 
-    /** A period as records write it: {@code 3 WORKING}. */
+    /** Parses a period in record format, e.g. {@code 3 WORKING}. */
     static Limits.Days days(Told told, String member) {
         String[] parts = told.text(member).split(" ");
         return new Limits.Days(Integer.parseInt(parts[0]), Limits.Kind.valueOf(parts[1]));

@@ -26,10 +26,10 @@ import org.chancery.engine.model.Template;
 import org.operaton.bpm.model.xml.ModelException;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
-/** The files of a service, read for trials. Not for several threads. */
+/** A service's files, parsed for simulation. Not thread-safe. */
 final class Plan {
 
-    /** Elements of a process in which ways are searched, which takes room by their square. */
+    /** Maximum number of elements for a reachability search, which needs quadratic memory. */
     private static final int MOST_SEARCHED = 2_000;
 
     final String hash;
@@ -73,7 +73,7 @@ final class Plan {
     }
 
     private void process(String service, String name, String text) {
-        // first by the reader of deployments, which bounds how deep a file may be
+        // run the deployment parser first, because it limits the nesting depth
         List<ModelStep> found = read(name, () -> ModelStep.of(text, service));
         if (found.isEmpty()) {
             return;
@@ -125,7 +125,7 @@ final class Plan {
         return model.nodes().get(id);
     }
 
-    /** Of an element or a flow; empty if there is none of this id. */
+    /** Returns the details of an element or flow; empty if the id is unknown. */
     Optional<Detail> detail(String id) {
         return Optional.ofNullable(details.get(id));
     }
@@ -138,7 +138,7 @@ final class Plan {
         return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::target);
     }
 
-    /** As a deployment reads it. */
+    /** Returns the node's template, parsed as for a deployment. */
     Optional<Template> template(Node node) {
         return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::template);
     }
@@ -151,7 +151,7 @@ final class Plan {
         return boundaries.getOrDefault(activity.id(), List.of());
     }
 
-    /** Whether a token at one element can still come to the other. */
+    /** Returns whether a token at one element can still reach the other. */
     boolean leads(Node from, Node to) {
         if (model.nodes().size() > MOST_SEARCHED) {
             throw new Undecided(Reason.NOT_INTERPRETED, to.id());

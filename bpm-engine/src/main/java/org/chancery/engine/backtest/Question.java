@@ -8,12 +8,14 @@ import org.chancery.engine.conformance.Decision;
 import org.chancery.engine.conformance.Feel;
 import org.chancery.engine.conformance.Truth;
 
-/** Asks one decision of a file outside any case, by the second opinion's rules: no engine runs, nothing is written. */
+/**
+ * Evaluates a decision outside any case with the conformance checker's evaluator. Uses no engine and writes nothing.
+ */
 public record Question(Decision decision, Map<String, Object> inputs) {
 
     /**
-     * @param version and {@code sha256}, of the file, as the answer is to name them
-     * @throws EngineException.Failed if the table gives no answer that an engine would
+     * @param version the file's version, copied to the result along with {@code sha256}
+     * @throws EngineException.Failed if the table does not yield a valid result
      */
     public Dispatch.Answer answer(int version, String sha256) {
         Feel feel = new Feel();

@@ -22,9 +22,9 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * Evaluates the decisions of a record again. For any thread.
+ * Re-evaluates the decisions in a record. Thread-safe.
  *
- * @param opening opens a leaf's private part
+ * @param opening decrypts a leaf's private part
  */
 public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening) {
 
@@ -32,10 +32,10 @@ public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Op
     private static final String OUTPUTS = "outputs.";
     private static final String RULES = "rules";
 
-    /** In the order in which they were made. */
+    /** Re-evaluates the leaf's decisions in their original order. */
     public List<Rerun> of(CaseRecords records, long leaf, Sight sight) {
         Feel feel = new Feel();
-        // A cell may name any variable, and what the decisions before it in the same evaluation have answered.
+        // A cell may reference any variable, and the results of earlier decisions in the same evaluation.
         Variables variables = new Variables(withheld -> {});
         Variables evaluation = variables.inner();
         List<Rerun> reruns = new ArrayList<>();
@@ -81,7 +81,7 @@ public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Op
                 now.filter(one -> shown.rules().isPresent()).map(Decided::rules));
     }
 
-    /** From the database itself: what this node has read of it earlier would hide a change. */
+    /** Reads the file directly from the database, because a cached copy would hide tampering. */
     private Optional<byte[]> file(String key, int version, String hash) {
         return transactions
                 .run(connection -> Sql.ask(
@@ -102,7 +102,7 @@ public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Op
         Map<String, Truth> inputs = new HashMap<>();
         for (Decision.Input input : decision.inputs()) {
             Object told = recorded.get(INPUTS + decision.recordedName(input));
-            // Records write decimals and dates as texts; the variables from which they came have their types.
+            // Records store decimals and dates as strings; the source variables still have their types.
             Truth typed = feel.evaluate(input.expression(), variables.facts());
             boolean fits = typed.known() && Values.same(typed.value(), told);
             inputs.put(input.id(), fits || input.type().startsWith("date") ? typed : Truth.of(told));
@@ -116,7 +116,7 @@ public record Reruns(Transactions transactions, Ledger ledger, Function<Leaf, Op
         }
     }
 
-    /** A recorded decision as far as somebody's sight reaches. */
+    /** A recorded decision, limited to what the user may see. */
     private record Shown(Told told, Map<String, Object> recorded, Sight sight) {
 
         List<Rerun.Input> inputs(Optional<Decision> table) {

@@ -20,15 +20,15 @@ import org.chancery.engine.Backtests.Result;
 import org.chancery.engine.Backtests.Summary;
 import org.chancery.engine.Backtests.Verdict;
 
-/** Adds up the cases of a run. Written by its thread, and read only once it is finished. */
+/** Aggregates the case results of a run. Written by the run's thread and read only after it finishes. */
 final class Tally {
 
     private static final int MOST_DIFFERENCES = 20;
     private static final Set<Kind> OUTCOMES = Set.of(Kind.STATUS, Kind.END, Kind.DECISION, Kind.WITHHELD_DECISION);
 
     /**
-     * @param concealed whether the files read a withheld fact of it
-     * @param askedHabits whether it may come out otherwise once more cases are known
+     * @param concealed whether the files read a withheld fact of the case
+     * @param askedHabits whether the result may change once more cases are observed
      */
     record Tried(Case of, Optional<Duration> longer, Set<Assumption> assumed, boolean concealed, boolean askedHabits) {}
 
@@ -86,7 +86,7 @@ final class Tally {
                 shardsLeftOut);
     }
 
-    /** @param all whether the concealed are among them */
+    /** @param all whether to include hidden cases */
     List<Case> cases(boolean all) {
         return listed.stream()
                 .filter(one -> all || !concealed.contains(one.number()))

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.conformance.Node;
 
-/** Where a trial stands: at an element, or on its way there. That of a process or subprocess holds those within. */
+/** A simulated token at, or moving to, an element. A process or subprocess token holds its child tokens. */
 final class Token {
 
     final Node node;
@@ -13,14 +13,14 @@ final class Token {
     final Variables variables;
     final List<Token> within = new ArrayList<>();
 
-    /** How many came to its element before. */
+    /** The number of tokens that reached this element earlier. */
     int nth;
-    /** Whether it waits at a gateway for others. */
+    /** True while it waits for other tokens at a gateway. */
     boolean joining;
 
     private boolean gone;
 
-    /** That of the process. */
+    /** Creates the root token of the process. */
     Token(Node process, Variables variables) {
         this.node = process;
         this.scope = Optional.empty();
@@ -34,7 +34,7 @@ final class Token {
         scope.within.add(this);
     }
 
-    /** With all that it holds, and all that it waits for. */
+    /** Removes the token and its children, which cancels their pending events. */
     void remove() {
         gone = true;
         List.copyOf(within).forEach(Token::remove);

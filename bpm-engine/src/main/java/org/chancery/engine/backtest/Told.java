@@ -22,18 +22,18 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Leaf;
 
 /**
- * One transition of a case, with the values that it commits to.
+ * A recorded transition of a case, with the values that it commits to.
  *
- * @param at the time of its record
- * @param version of its process; 0 if it names none
- * @param opened what the private part holds and fits its commitment, by name
- * @param dates names of the variables that its record sets to dates, which JSON does not tell from texts
+ * @param at the record's time
+ * @param version the process version; 0 if the record has none
+ * @param opened the private values that match their commitments, by name
+ * @param dates names of the variables that the record sets to dates, which JSON cannot distinguish from strings
  */
 record Told(long leaf, Instant at, int version, JsonNode members, Map<String, String> opened, Set<String> dates) {
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
 
-    /** Those of a leaf that are about the case with this salt and pseudonym. */
+    /** Parses the transitions in a leaf that belong to the case with this salt and pseudonym. */
     static List<Told> in(Leaf leaf, Function<Leaf, Optional<PrivatePart>> opening, byte[] salt, String pseudonym) {
         JsonNode record = json(leaf.publicPart());
         Optional<PrivatePart> part = tellsAll(record) ? Optional.empty() : opening.apply(leaf);
@@ -61,7 +61,7 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         return told;
     }
 
-    /** Whether its private part would add nothing: no transitions, no value, and no variable that may be a date. */
+    /** Returns whether the private part is not needed: it adds no transitions, values or possible dates. */
     private static boolean tellsAll(JsonNode record) {
         return !record.has("transitionsHash")
                 && record.path("transitions")
@@ -75,7 +75,7 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         return value.asText().endsWith("Z");
     }
 
-    /** As it would be, had its transitions not been too long for the public part. */
+    /** Returns the leaf with the transitions that were too long for its public part put back inline. */
     private static Leaf withTransitions(Leaf leaf, byte[] transitions) {
         String record = "{\"transitions\":" + new String(transitions, StandardCharsets.UTF_8) + "}";
         return new Leaf(
@@ -93,7 +93,7 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         return text("type");
     }
 
-    /** Empty if there is no such member. */
+    /** Returns a member's text, or an empty string if it is missing. */
     String text(String member) {
         return members.path(member).asText();
     }
@@ -102,12 +102,12 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         return members.path("facts").path(name).asText();
     }
 
-    /** Names of what it commits to. */
+    /** Returns the names of the committed values. */
     List<String> committed() {
         return members.path("set").propertyStream().map(Map.Entry::getKey).toList();
     }
 
-    /** What a transition of type {@code variable} sets. */
+    /** Returns the assignments made by a {@code variable} transition. */
     List<Effect.Assigned> assigned() {
         List<Effect.Assigned> all = new ArrayList<>();
         object(members.path("facts")).forEach((name, value) -> {
@@ -121,7 +121,7 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         return all;
     }
 
-    /** @param committed its type, a colon and its value */
+    /** @param committed in the form {@code type:value} */
     private static Object variable(String committed) {
         String[] parts = committed.split(":", 2);
         if (parts[0].equals("string")) {
@@ -139,7 +139,10 @@ record Told(long leaf, Instant at, int version, JsonNode members, Map<String, St
         };
     }
 
-    /** A decision's inputs, outputs and rows, public or not, by their paths; one that does not fit is unknown. */
+    /**
+     * Returns a decision's public and private inputs, outputs and rules by path. Values that do not match their
+     * commitment are unknown.
+     */
     Map<String, Object> decided() {
         JsonNode decision = members.path("decision");
         Map<String, Object> values = new LinkedHashMap<>();

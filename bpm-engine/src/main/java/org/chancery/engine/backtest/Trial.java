@@ -17,13 +17,13 @@ import org.chancery.engine.conformance.Node.Flow;
 import org.chancery.engine.conformance.Node.Kind;
 import org.chancery.engine.conformance.Node.Trigger;
 
-/** Plays one past case under one plan (BPMN 2.0 chapter 13, and where the engine departs from it, as the engine does). */
+/** Simulates a past case under a plan. Follows BPMN 2.0 chapter 13, or the engine where the two differ. */
 final class Trial {
 
-    /** @param now up to which an open case is played */
+    /** @param now the time up to which an open case is simulated */
     record Setting(Feel feel, Optional<Counting> counting, Habits habits, Instant now) {}
 
-    /** How many tokens a scope may hold; what splits without end gets there soon. */
+    /** Maximum number of tokens per scope. It stops unbounded forking early. */
     private static final int MOST_TOKENS = 500;
 
     private final Plan plan;
@@ -73,7 +73,11 @@ final class Trial {
         }
     }
 
-    /** Begins a process or subprocess. @return its start event */
+    /**
+     * Starts a process or subprocess.
+     *
+     * @return its start event
+     */
     private Node open(Token scope) {
         List<Node> starts = plan.within(scope.node).stream()
                 .filter(node -> node.is(Kind.START) && node.triggeredBy(Trigger.NONE))
@@ -194,7 +198,7 @@ final class Trial {
         agenda.first(token, () -> complete(token));
     }
 
-    /** The engine counts tokens, not the flows by which they came. */
+    /** Joins like the engine, which counts tokens regardless of their incoming flows. */
     private void joinParallel(Token token) {
         token.joining = true;
         if (waitingWith(token).size() >= token.node.in().size()) {
@@ -202,7 +206,7 @@ final class Trial {
         }
     }
 
-    /** @return whether one went on, since no other token can come to it any more */
+    /** @return whether a join fired because no other token can still reach it */
     private boolean joinInclusive(Token scope) {
         for (Token token : scope.within) {
             boolean ready = token.joining
@@ -317,7 +321,7 @@ final class Trial {
         agenda.move(Limits.STATUTORY_DUE, dates.statutory());
     }
 
-    /** A model that says nothing of its outcome has done what was applied for. */
+    /** Ends the case. If the model set no outcome, the application counts as granted. */
     private void end() {
         root.remove();
         course.ended = Optional.of(agenda.now());

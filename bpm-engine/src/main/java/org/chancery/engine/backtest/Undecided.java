@@ -3,7 +3,7 @@ package org.chancery.engine.backtest;
 import org.chancery.engine.Backtests.Doubt;
 import org.chancery.engine.Backtests.Reason;
 
-/** Ends a trial where its way cannot be told. */
+/** Aborts a simulation whose path cannot be determined. */
 final class Undecided extends RuntimeException {
 
     private static final long serialVersionUID = 1;

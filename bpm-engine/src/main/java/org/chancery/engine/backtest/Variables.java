@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.engine.conformance.Facts;
 
-/** The variables of one scope, within those of the scopes around it. */
+/** The variables of one scope, nested in those of its parent scopes. */
 final class Variables {
 
-    /** Stands for a value that nobody gave. */
+    /** Placeholder for a value that was never supplied. */
     static final Object UNKNOWN = new Object();
 
     private final Optional<Variables> outer;
     private final Map<String, Effect.Assigned> own = new HashMap<>();
     private final Consumer<String> withheldRead;
 
-    /** @param withheldRead is told the name of each value that is read and is no public fact */
+    /** @param withheldRead called with the name of each non-public value that is read */
     Variables(Consumer<String> withheldRead) {
         this(Optional.empty(), withheldRead);
     }
@@ -37,12 +37,12 @@ final class Variables {
         own.put(variable.name(), variable);
     }
 
-    /** In the nearest scope that has one of this name, or else in the outermost. */
+    /** Sets a variable in the nearest scope that has it, or else in the root scope. */
     void set(Effect.Assigned variable) {
         holder(variable.name()).setHere(variable);
     }
 
-    /** Null if there is none. */
+    /** Returns a variable's value, or null if it is not set. */
     Object read(String name) {
         Effect.Assigned found = holder(name).own.get(name);
         if (found != null && found.withheld()) {
@@ -51,7 +51,10 @@ final class Variables {
         return found == null ? null : found.value();
     }
 
-    /** All that can be read from here. It does not count as reading them: they may be compared, and never shown. */
+    /**
+     * Returns all variables visible from this scope. This does not count as a read, so the values may be compared but
+     * must never be shown.
+     */
     Map<String, Effect.Assigned> visible() {
         Map<String, Effect.Assigned> all = outer.map(Variables::visible).orElseGet(HashMap::new);
         all.putAll(own);
@@ -66,12 +69,12 @@ final class Variables {
         return at;
     }
 
-    /** For FEEL, which asks of each name whether it is known before it takes the value: only those are looked up. */
+    /** Returns a lazy view for FEEL. A name is resolved when FEEL checks that it is known, before reading it. */
     Facts facts() {
         Map<String, Object> asked = new HashMap<>();
         return new Facts(asked, name -> {
             Object value = read(name);
-            // as the engine hands a date to FEEL
+            // convert dates as the engine does for FEEL
             asked.put(name, value instanceof Instant at ? LocalDateTime.ofInstant(at, ZoneId.systemDefault()) : value);
             return value == UNKNOWN;
         });

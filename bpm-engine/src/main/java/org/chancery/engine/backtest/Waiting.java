@@ -11,7 +11,7 @@ import org.chancery.engine.Backtests.Reason;
 import org.chancery.engine.conformance.Node;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** When that comes for which the tokens of a trial wait: answers, timers, messages and conditions. */
+/** Schedules the events that simulated tokens wait for: results, timers, messages and conditions. */
 final class Waiting {
 
     /** A condition for which a token waits. */
@@ -26,7 +26,7 @@ final class Waiting {
     private final List<Watch> watches = new ArrayList<>();
     private final Set<String> changed = new HashSet<>();
 
-    /** @param horizon up to which a visit has lasted that has not ended */
+    /** @param horizon the end time used for activity instances that are still active */
     Waiting(Plan plan, Past past, Instant horizon, Answers answers, Computer computer, Agenda agenda) {
         this.plan = plan;
         this.past = past;
@@ -40,7 +40,7 @@ final class Waiting {
         changed.add(variable);
     }
 
-    /** Waits for an answer as long as it took. */
+    /** Schedules a step's completion after its recorded or assumed duration. */
     void ask(Token token, Runnable act) {
         Optional<Past.Visit> visit = answers.recorded(token.node, token.nth);
         if (visit.isEmpty()) {
@@ -53,14 +53,14 @@ final class Waiting {
         }
     }
 
-    /** Nothing came while the case waited; nobody knows what would have come after that. */
+    /** Aborts the simulation once the token waits longer than the case did, since later events are unknown. */
     private void outwait(Token token, Past.Visit visit, Node awaited) {
         agenda.at(agenda.now().plus(visit.took(horizon)).plusMillis(1), Agenda.LAST, token, () -> {
             throw new Undecided(Reason.NOT_ANSWERED, awaited.id());
         });
     }
 
-    /** @param act runs when the event comes, unless the token is gone by then */
+    /** @param act runs when the event occurs, unless the token has been removed */
     void await(Node event, Token token, Runnable act) {
         if (token.isGone()) {
             return;
@@ -81,12 +81,12 @@ final class Waiting {
                 look(watch);
             }
             case MESSAGE, SIGNAL, ERROR -> awaitFromOutside(event, token, act);
-            case COMPENSATION, ESCALATION, CANCEL -> {} // what would throw these is not interpreted
+            case COMPENSATION, ESCALATION, CANCEL -> {} // the events that throw these are not supported
             default -> throw new Undecided(Reason.NOT_INTERPRETED, event.id());
         }
     }
 
-    /** It comes as long after the token as it did. */
+    /** Schedules an external event with its recorded delay after the token's arrival. */
     private void awaitFromOutside(Node event, Token token, Runnable act) {
         Past.Visit stay = answers.recorded(token.node, token.nth)
                 .filter(visit -> answers.wasAsked(event.id()))
@@ -102,7 +102,7 @@ final class Waiting {
         }
     }
 
-    /** Conditions are looked at again when a variable has changed. */
+    /** Re-evaluates the conditions affected by changed variables. */
     void heed() {
         if (changed.isEmpty()) {
             return;

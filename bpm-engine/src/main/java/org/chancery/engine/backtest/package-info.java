@@ -1,5 +1,5 @@
 /**
- * Plays past cases again from their records, under other files (ADR 0045), and evaluates a past decision again. Models
- * are read, and FEEL and DMN computed, by {@code conformance}; the tokens are moved here.
+ * Simulates past cases from their records under different model files (ADR 0045), and re-evaluates past decisions. The
+ * {@code conformance} package parses models and evaluates FEEL and DMN; this package moves the tokens.
  */
 package org.chancery.engine.backtest;

@@ -6,13 +6,13 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.ControlRoom;
 
 /**
- * A case as it stands in {@code CH_CASE}.
+ * A row of {@code CH_CASE}.
  *
- * @param rootId id of its root process instance; empty only while it is being started
+ * @param rootId id of the root process instance; empty only while the case is starting
  * @param applicant person id
- * @param org organisation the applicant acted for
- * @param idempotencyKey hash of the applicant and the key the start was called with
- * @param filedContent what was filed, hashed under that key
+ * @param org the organisation that the applicant acted for
+ * @param idempotencyKey hash of the applicant and the caller's idempotency key
+ * @param filedContent hash of the submitted data, keyed with the caller's key
  */
 public record CaseFile(
         String number,
@@ -30,7 +30,7 @@ public record CaseFile(
         String idempotencyKey,
         String filedContent) {
 
-    /** Whether nobody applied for it. */
+    /** Returns whether the case was opened without an applicant. */
     public boolean isExOfficio() {
         return applicant.equals(ControlRoom.TWIN.personId());
     }

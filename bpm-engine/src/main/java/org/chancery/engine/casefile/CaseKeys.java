@@ -8,8 +8,8 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * Keys by person id for what is about to be sealed. Making one waits for a quorum of its own, so it is done before the
- * transaction, all in one change; inside it they are only looked up.
+ * Provides subject keys, by person id, for encrypting case data. Creating keys needs a separate quorum round, so they
+ * are created in one batch before the transaction and only looked up inside it.
  */
 public final class CaseKeys {
 
@@ -20,26 +20,26 @@ public final class CaseKeys {
     }
 
     /**
-     * Makes those that do not exist.
+     * Returns the keys, creating any that are missing.
      *
-     * @throws NotPermitted if one of these persons was erased
-     * @throws EngineException.NoQuorum if none could be made
+     * @throws NotPermitted if one of the persons was erased
+     * @throws EngineException.NoQuorum if the keys could not be created
      */
     public Map<String, byte[]> made(Collection<String> persons) {
         persons.forEach(this::refuseErased);
         return keys.createAll(persons);
     }
 
-    /** Whether each of these persons has a key, or had one. */
+    /** Returns whether every person has a key, or had one that was erased. */
     public boolean exist(Collection<String> persons) {
         return persons.stream().allMatch(person -> keys.find(person).isPresent() || keys.erased(person));
     }
 
     /**
-     * Keys that were made before.
+     * Returns existing keys.
      *
-     * @throws NotPermitted if one of these persons was erased
-     * @throws EngineException.NotCurrent if one of them has none
+     * @throws NotPermitted if one of the persons was erased
+     * @throws EngineException.NotCurrent if one of them has no key
      */
     public Map<String, byte[]> held(Collection<String> persons) {
         Map<String, byte[]> held = new HashMap<>();

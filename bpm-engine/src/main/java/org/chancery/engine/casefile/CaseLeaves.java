@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.gate.Digests;
 
-/** Which leaves of the ledger tell of a case, from the rows that the gate writes beside every transaction. */
+/** Maps cases to ledger leaves, using the rows that the commit gate writes with every transaction. */
 public final class CaseLeaves {
 
     private final Connection connection;
 
-    /** @param connection the running transaction's */
+    /** @param connection the current transaction's connection */
     public CaseLeaves(Connection connection) {
         this.connection = connection;
     }
 
-    /** Leaf indices, ascending. */
+    /** Returns the case's leaf indexes in ascending order. */
     public List<Long> of(String caseNumber) {
         return Sql.ask(
                 connection,
@@ -24,7 +24,7 @@ public final class CaseLeaves {
                 caseNumber);
     }
 
-    /** The leaves from this one on that tell of a deployment, ascending. */
+    /** Returns the indexes of deployment leaves from the given one onwards, in ascending order. */
     public List<Long> deploymentsFrom(long leaf) {
         return Sql.ask(
                 connection,
@@ -33,21 +33,21 @@ public final class CaseLeaves {
                 leaf);
     }
 
-    /** The case's salt, from which those of its records' commitments follow; never to be shown. */
+    /** Returns the case's salt, from which its commitment salts are derived. It must never be disclosed. */
     public Optional<byte[]> salt(String rootId) {
         return Sql.ask(connection, "select SALT_ from CH_CASE_SALT where ROOT_ = ?", row -> row.getBytes(1), rootId)
                 .stream()
                 .findFirst();
     }
 
-    /** Number of the case that a leaf tells of; empty if it tells of none, or of several. */
+    /** Returns the number of the case that a leaf belongs to; empty if it belongs to none or several. */
     public Optional<String> onlyCase(long leaf) {
         List<String> cases =
                 Sql.ask(connection, "select CASE_ from CH_LEAF_CASE where LEAF_ = ?", row -> row.getString(1), leaf);
         return cases.size() == 1 ? Optional.of(cases.getFirst()) : Optional.empty();
     }
 
-    /** The name the case goes by in public parts: HMAC-SHA-256 of its number under its salt, 16 bytes, base64url. */
+    /** Returns the case's public pseudonym: 16 bytes of the salt-keyed HMAC-SHA-256 of its number, in base64url. */
     public Optional<String> pseudonym(String rootId) {
         record Salted(String number, byte[] salt) {}
         return Sql.ask(

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Case numbers: service, day, and six letters or digits drawn by chance, e.g. {@code EST-20261123-7F3K2Q}. People read
- * them out and copy them by hand, so letters that look like digits are left out; chance keeps strangers from counting
- * or guessing cases (30 to the power of 6 a day and service).
+ * Generates case numbers from the service, the date and six random characters, e.g. {@code EST-20261123-7F3K2Q}. People
+ * read and copy them by hand, so letters that look like digits are excluded. Randomness prevents third parties from
+ * counting or guessing cases (30^6 numbers per day and service).
  */
 public final class CaseNumbers {
 
@@ -29,15 +29,15 @@ public final class CaseNumbers {
     private final String suffix;
 
     /**
-     * @param clock its zone is the office's and decides the day
-     * @param suffix tells these numbers from those of other shards
+     * @param clock in the office's time zone, which determines the date
+     * @param suffix distinguishes this shard's numbers from those of other shards
      */
     public CaseNumbers(Clock clock, String suffix) {
         this.suffix = suffix;
         this.clock = clock;
     }
 
-    /** The numbers that letters and digits may stand for once their hyphens were left out; mostly one, or none. */
+    /** Returns the case numbers that a string without hyphens could represent; usually one or none. */
     public static List<String> readings(String bare) {
         String text = bare.toUpperCase(Locale.ROOT);
         List<String> numbers = new ArrayList<>();
@@ -51,7 +51,7 @@ public final class CaseNumbers {
         return numbers;
     }
 
-    /** @param taken whether a case has this number already */
+    /** @param taken tests whether a number is already in use */
     public String next(String service, Predicate<String> taken) {
         String prefix = service.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
         String day = LocalDate.now(clock).format(DateTimeFormatter.BASIC_ISO_DATE);

@@ -7,10 +7,10 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.hash.Sha256;
 
 /**
- * The ids under which the person keys know the persons of one case. The applicant goes by their own person id, which
- * the case names anyway. Everybody else goes by a pseudonym of case and subject, so that nothing links a person who
- * appears in two cases: HMAC-SHA-256 of 'person', a zero byte and the subject under the case's idempotency key, 16
- * bytes in base64url. A repeated filing therefore finds the keys of the first attempt.
+ * Derives the subject key ids of the people in a case. The applicant uses their person id, which the case stores
+ * anyway. Everyone else gets a pseudonym per case and subject, so a person cannot be linked across cases. It is the
+ * first 16 bytes, in base64url, of the HMAC-SHA-256 of 'person', a zero byte and the subject, keyed with the case's
+ * idempotency key. A retried application therefore finds the keys of the first attempt.
  *
  * @param applicant person id
  * @param idempotencyKey as in {@link CaseFile}
@@ -19,7 +19,10 @@ public record CasePersons(String applicant, String idempotencyKey) {
 
     private static final int LENGTH = 16;
 
-    /** Where nobody applied, a pseudonym stands in: under the twin's id one erasure would reach all cases of the city. */
+    /**
+     * Returns the ids for a case. A case without an applicant uses a pseudonym, because erasing the twin's id would
+     * affect every city case.
+     */
     public static CasePersons of(CaseFile file) {
         CasePersons persons = new CasePersons(file.applicant(), file.idempotencyKey());
         return file.isExOfficio()
@@ -27,17 +30,17 @@ public record CasePersons(String applicant, String idempotencyKey) {
                 : persons;
     }
 
-    /** Whom a personal field is about. */
+    /** Returns the id of a personal field's data subject. */
     String of(FormField field) {
         return id(field.subject());
     }
 
-    /** @param subject as forms name them */
+    /** @param subject the subject name used in forms */
     public String id(String subject) {
         return subject.equals(FormField.APPLICANT) ? applicant : pseudonym(subject);
     }
 
-    /** Whom an entry of a list of persons is about. */
+    /** Returns the id of the data subject of an entry in a list of persons. */
     String entry(FormField list, int place) {
         return pseudonym(FieldTable.entry(list.key(), place));
     }

@@ -16,14 +16,14 @@ import org.chancery.engine.ControlRoom;
 import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.image.SchemaVersions;
 
-/** The table {@code CH_CASE}. Every write names its row by primary key, so that its row image follows from it. */
+/** Accesses {@code CH_CASE}. Every write uses the primary key, so its row image can be derived directly. */
 public final class CaseTable {
 
     private static final int LONGEST_JURISDICTION = 64;
 
     private final Connection connection;
 
-    /** @param connection the running transaction's */
+    /** @param connection the current transaction's connection */
     public CaseTable(Connection connection) {
         this.connection = connection;
     }
@@ -117,10 +117,10 @@ public final class CaseTable {
     }
 
     /**
-     * A person's own cases, those of these seats in which one of their groups has or had a task, and for a city operator
-     * the city's; newest first.
+     * Returns, newest first, the user's own cases, cases within the scopes in which one of their groups has or had a
+     * task and, for a city operator, the city's cases.
      *
-     * @param query part of the number or title, in any case; empty for all
+     * @param query part of the number or title, case-insensitive; empty for all
      */
     public List<CaseFile> visibleTo(Actor actor, List<Seat> seats, String query, int offset, int limit) {
         List<Object> values = new ArrayList<>(List.of(actor.personId()));
@@ -141,12 +141,12 @@ public final class CaseTable {
         return page("(c.APPLICANT_ = ?" + worked + ")", values, query, offset, limit);
     }
 
-    /** Every case of one applicant, in no order. */
+    /** Returns all cases of an applicant, in no particular order. */
     public List<CaseFile> ofApplicant(String applicant) {
         return Sql.ask(connection, "select * from CH_CASE where APPLICANT_ = ?", CaseTable::read, applicant);
     }
 
-    /** Number of an applicant's oldest case that holds a personal field about them, or papers. */
+    /** Returns the number of the applicant's oldest case with a personal field about them, a document or a comment. */
     public Optional<String> firstAbout(String applicant) {
         return one(
                         "APPLICANT_ = ? and (exists (select 1 from CH_FIELD where CASE_NUMBER_ = NUMBER_"
@@ -158,12 +158,12 @@ public final class CaseTable {
                 .map(CaseFile::number);
     }
 
-    /** All cases, newest first; see {@link #visibleTo}. */
+    /** Returns a page of all cases, newest first; see {@link #visibleTo}. */
     public List<CaseFile> all(String query, int offset, int limit) {
         return page("1 = 1", new ArrayList<>(), query, offset, limit);
     }
 
-    /** Whether one of these groups has or had a task in the case. */
+    /** Returns whether one of the groups has or had a task in the case. */
     public boolean worked(String rootId, Collection<String> groups) {
         if (groups.isEmpty()) {
             return false;
@@ -179,7 +179,7 @@ public final class CaseTable {
                 .isEmpty();
     }
 
-    /** Whether this is the follow-up of a rating, and the person among those who were rated. */
+    /** Returns whether the case is a rating follow-up and the user is among those who were rated. */
     public boolean recuses(CaseFile file, Actor actor) {
         return new Recusal(connection).bars(file, actor.personId(), actor.groups());
     }

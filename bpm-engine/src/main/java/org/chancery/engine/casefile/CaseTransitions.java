@@ -13,9 +13,8 @@ import org.chancery.engine.gate.Transition;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Transitions of a case that the engine's history does not tell of, added to the record of the running transaction:
- * commitments to personal fields, the status the public sees, the deadlines, deviations that are recorded. Without a gate below there is no record to
- * add to.
+ * Adds case transitions that are not in the engine's history to the current transaction's record: commitments to
+ * personal fields, the public status, deadlines and recorded deviations. Does nothing if the connection is not gated.
  */
 public final class CaseTransitions {
 
@@ -28,7 +27,7 @@ public final class CaseTransitions {
         this.rootId = rootId;
     }
 
-    /** @param commitments field to commitment, see {@link FieldTable#put} */
+    /** @param commitments commitment by field; see {@link FieldTable#put} */
     public void entered(Map<String, String> commitments) {
         if (!commitments.isEmpty()) {
             Transition entered = of("entered");
@@ -45,18 +44,18 @@ public final class CaseTransitions {
         add(deadlinesOf(promised, statutory));
     }
 
-    /** The same, to be added once it says how they were counted. */
+    /** Creates a deadlines transition, for the caller to add after attaching the calculation details. */
     public Transition deadlinesOf(Instant promised, Instant statutory) {
         return of("deadlines")
                 .with("facts", Map.of("promised", promised.toString(), "statutory", statutory.toString()));
     }
 
-    /** Somebody gives the ground of a deviation. */
+    /** Records a proposed reason for a deviation. */
     public void deviationProposed(Seals.Place deviation, Actor.Role role, String ground) {
         add(deviation("deviation-proposed", deviation, role, ground));
     }
 
-    /** Another one confirms it. */
+    /** Records a second user's confirmation of the reason. */
     public void deviationRecorded(Seals.Place deviation, Actor.Role role, String ground, long proposal) {
         add(deviation("deviation-recorded", deviation, role, ground).with("proposal", proposal));
     }
@@ -70,7 +69,7 @@ public final class CaseTransitions {
                 .with("ground", ground);
     }
 
-    /** A transition of this case, to be added once it is complete. */
+    /** Creates a transition for this case, which the caller completes and adds. */
     public Transition of(String type) {
         return new Transition(type, ClockUtil.getCurrentTime().toInstant()).of(rootId);
     }
@@ -79,7 +78,7 @@ public final class CaseTransitions {
         annotate(connection, transition);
     }
 
-    /** Adds a transition, of a case or of none, to the record of the running transaction. */
+    /** Adds a transition, with or without a case, to the current transaction's record. */
     public static void annotate(Connection connection, Transition transition) {
         try {
             if (connection.isWrapperFor(GateTransaction.class)) {

@@ -13,14 +13,14 @@ import org.chancery.engine.EngineException;
 import org.chancery.ledger.Ledger;
 
 /**
- * Which leaf tells of a model's deployment. Records stand in the order of their times but for what clocks of several
- * nodes differ by, so a search in halves finds the place.
+ * Finds the leaf of a model's deployment by binary search. Records are in time order, apart from clock skew between
+ * nodes.
  */
 public final class DeploymentLeaves {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Clocks of nodes, and transactions that took their time, differ by less. */
+    /** Upper bound for clock skew and slow transactions. */
     private static final Duration SLACK = Duration.ofMinutes(10);
 
     private final Ledger ledger;
@@ -30,7 +30,7 @@ public final class DeploymentLeaves {
         this.ledger = ledger;
     }
 
-    /** Versions whose decisions, forms or texts differ may have the same diagram, so its hash would not tell. */
+    /** Finds the leaf by version rather than hash, because different versions can have the same diagram. */
     public OptionalLong of(Edition.Deployed version, Instant deployedAt) {
         Long kept = known.get(version);
         if (kept != null) {

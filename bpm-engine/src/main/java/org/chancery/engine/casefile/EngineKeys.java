@@ -9,8 +9,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The keys of persons with the engine's refusals. Their group elects a leader of its own, and meanwhile not even a read is
- * answered: whoever asked has not failed, and may ask again.
+ * Wraps the subject key store and translates its errors into retryable engine exceptions. Its Raft group elects its own
+ * leader, and even reads fail during an election.
  */
 public record EngineKeys(PersonKeys keys) implements PersonKeys {
 
@@ -34,7 +34,7 @@ public record EngineKeys(PersonKeys keys) implements PersonKeys {
         return answer(() -> keys.erased(personId));
     }
 
-    /** With the ledger's own refusals: of an erasure nobody may say that nothing was changed. */
+    /** Does not translate errors, because a failed erasure must not be reported as having changed nothing. */
     @Override
     public Purge eraseAll(Collection<String> personIds) {
         return keys.eraseAll(personIds);
@@ -46,7 +46,7 @@ public record EngineKeys(PersonKeys keys) implements PersonKeys {
         } catch (LedgerException.NoQuorum e) {
             throw new EngineException.NoQuorum(e);
         } catch (LedgerException e) {
-            throw new EngineException.NotCurrent(e); // a key is created once, however often it is asked for
+            throw new EngineException.NotCurrent(e); // safe to retry: key creation is idempotent
         }
     }
 }

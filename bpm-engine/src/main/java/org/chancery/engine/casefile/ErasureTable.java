@@ -17,26 +17,26 @@ import org.chancery.engine.Erasures.HoldKind;
 import org.chancery.engine.Erasures.State;
 
 /**
- * The tables {@code CH_ERASURE} and {@code CH_ERASURE_KEY}. Every write names its row by primary key, so that its row
- * image follows from it.
+ * Accesses {@code CH_ERASURE} and {@code CH_ERASURE_KEY}. Every write uses the primary key, so its row image can be
+ * derived directly.
  */
 public final class ErasureTable {
 
-    /** Of any table of erasures: confirmed and not carried out, or not yet on every voter. */
+    /** SQL condition for any erasure table: confirmed but not executed, or not yet purged on every voter. */
     public static final String UNFINISHED = "STATE_ = 'CONFIRMED' or STATE_ = 'ERASED' and PENDING_ <> ''";
 
-    /** As many as a screen can show; whoever carries erasures out gets all of them. */
+    /** Order and limit for display. Queries that execute erasures have no limit. */
     public static final String AS_LISTED = " order by case when STATE_ = 'REQUESTED' then 0 else 1 end,"
             + " REQUESTED_AT_ desc, ID_ fetch next 500 rows only";
 
     private final Connection connection;
 
-    /** @param connection the running transaction's */
+    /** @param connection the current transaction's connection */
     public ErasureTable(Connection connection) {
         this.connection = connection;
     }
 
-    /** Keeps others from deciding on this case until the transaction ends. */
+    /** Locks the case against concurrent decisions until the transaction ends. */
     public void lock(String caseNumber) {
         Sql.ask(
                 connection,
@@ -45,12 +45,12 @@ public final class ErasureTable {
                 caseNumber);
     }
 
-    /** Keeps others from deciding on this erasure until the transaction ends. */
+    /** Locks the erasure against concurrent decisions until the transaction ends. */
     public void lockDecision(String id) {
         Sql.ask(connection, "select ID_ from CH_ERASURE where ID_ = ? for update", row -> row.getString(1), id);
     }
 
-    /** Those of this person's key that are not carried out; nobody decides on them until the transaction ends. */
+    /** Returns the person's requested and confirmed erasures, locking them until the transaction ends. */
     public List<Erasure> lockOpen(String person) {
         return Sql.ask(
                 connection,
@@ -114,27 +114,27 @@ public final class ErasureTable {
         return some("ID_ = ?", id).stream().findFirst();
     }
 
-    /** Erasures of this person in this case that were neither declined. */
+    /** Returns the person's erasures in this case that were not declined. */
     public List<Erasure> standing(String caseNumber, String person) {
         return some("CASE_NUMBER_ = ? and PERSON_ID_ = ? and STATE_ <> 'DECLINED'", caseNumber, person);
     }
 
-    /** Confirmed and not carried out, or not yet on every voter. */
+    /** Returns the erasures that are confirmed but not executed, or not yet purged on every voter. */
     public List<Erasure> unfinished() {
         return some(UNFINISHED);
     }
 
-    /** Those of this person's key in all cases that are confirmed or carried out. */
+    /** Returns the person's confirmed or executed erasures across all cases. */
     public List<Erasure> decidedOf(String person) {
         return some("PERSON_ID_ = ? and STATE_ in ('CONFIRMED', 'ERASED')", person);
     }
 
-    /** For a screen: those that wait for a decision first, then newest first. */
+    /** Returns erasures for display: undecided ones first, then newest first. */
     public List<Erasure> all() {
         return listed("1 = 1");
     }
 
-    /** Those that this person requested, or in cases of which they are the applicant; like {@link #all}. */
+    /** Like {@link #all}, limited to erasures that the person requested or in whose case they are the applicant. */
     public List<Erasure> concerning(String person) {
         return listed(
                 "REQUESTED_BY_ = ? or CASE_NUMBER_ in (select NUMBER_ from CH_CASE where APPLICANT_ = ?)",
@@ -177,7 +177,7 @@ public final class ErasureTable {
                 words(row.getString("PENDING_")).toList());
     }
 
-    /** As a column holds them. */
+    /** Joins values with spaces for storage in one column. */
     public static String words(Collection<?> words) {
         return words.stream().map(Object::toString).collect(Collectors.joining(" "));
     }

@@ -16,10 +16,12 @@ import org.chancery.ledger.CommittedValue.Personal;
 import org.chancery.ledger.Salt;
 
 /**
- * Encryption of one personal field: AES-256-GCM under the person's key (NIST SP 800-38D), 12-byte random nonce, then
- * the ciphertext of a 16-byte random salt and the value in UTF-8. Associated data are case number and field, so that a
- * ciphertext moved to another row does not open. The commitment is HMAC-SHA-256 of the value under the salt: whoever is
- * given salt and value can check it, and once the key is erased nobody can guess the value from it.
+ * Encrypts a personal field with AES-256-GCM under the subject key (NIST SP 800-38D). The output is a 12-byte random
+ * nonce followed by the ciphertext of a 16-byte random salt and the UTF-8 value. The case number and field name are the
+ * associated data, so a ciphertext moved to another row fails to decrypt.
+ *
+ * <p>The commitment is an HMAC-SHA-256 of the value, keyed with the salt. Anyone given the salt and value can verify
+ * it, and the value cannot be guessed from it once the key is erased.
  */
 public final class FieldSeal {
 
@@ -29,7 +31,7 @@ public final class FieldSeal {
 
     private static final SecureRandom CHANCE = new SecureRandom();
 
-    /** A sealed value and the commitment to it, base64url without padding. */
+    /** An encrypted value and its commitment in unpadded base64url. */
     public record Sealed(byte[] ciphertext, String commitment) {}
 
     private FieldSeal() {}
@@ -53,12 +55,12 @@ public final class FieldSeal {
         }
     }
 
-    /** @return the value, or empty if it was altered or sealed under another key */
+    /** @return the value, or empty if the ciphertext was altered or uses another key */
     public static Optional<String> open(byte[] key, String caseNumber, String field, byte[] ciphertext) {
         return reveal(key, caseNumber, field, ciphertext).map(Personal::text);
     }
 
-    /** The same with the salt, so that a stranger can check the commitment. */
+    /** Decrypts the value together with its salt, so that a third party can verify the commitment. */
     static Optional<Personal> reveal(byte[] key, String caseNumber, String field, byte[] ciphertext) {
         try {
             byte[] nonce = Arrays.copyOf(ciphertext, NONCE);

@@ -15,10 +15,10 @@ import org.chancery.engine.form.FormField;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The table {@code CH_FIELD}: personal fields of cases, each sealed under the key of the person that its form says it is
- * about ({@link FormField#subject}). A field is kept under its key; each entry of a list of persons under the list's key
- * and its place, {@code holders[0]}, sealed for its own person. The row names the person ({@link CasePersons}), so that
- * erasing that person's key makes exactly their rows unreadable.
+ * Accesses {@code CH_FIELD}, which holds the personal fields of cases, each encrypted with the key of its data subject
+ * ({@link FormField#subject}). A field is stored under its field key. Each entry in a list of persons is stored under
+ * the list key and its index, e.g. {@code holders[0]}, with its own subject key. Each row identifies its subject
+ * ({@link CasePersons}), so erasing a key makes exactly that person's rows unreadable.
  */
 public final class FieldTable {
 
@@ -28,12 +28,12 @@ public final class FieldTable {
     private final PersonKeys keys;
 
     /**
-     * A personal field as it can be read now.
+     * The currently readable content of a personal field.
      *
-     * @param value empty if it was erased, or cannot be opened; of a list of persons JSON, in which an entry of which
-     *     this is so has no members
-     * @param erased whether the person's key was erased
-     * @param entries of a list of persons each entry by its place
+     * @param value empty if erased or undecryptable; for a list of persons, JSON in which such entries are empty
+     *     objects
+     * @param erased whether the subject key was erased
+     * @param entries for a list of persons, its entries by index
      */
     public record Opened(Optional<String> value, boolean erased, SortedMap<Integer, Opened> entries) {
 
@@ -49,29 +49,30 @@ public final class FieldTable {
         }
     }
 
-    /** A row as it can be read now, and under whose key. */
+    /** A decrypted row with the id of its subject. */
     public record Kept(String field, String personId, Opened opened) {
 
-        /** Whether it is a place of a list from which somebody was taken off. */
+        /** Returns whether this is the slot of a person who was removed from a list. */
         public boolean isEmptied() {
             return opened.isRemoved() && ENTRY.matcher(field).matches();
         }
     }
 
-    /** A row as it lies there, sealed. */
+    /** A row as stored, still encrypted. */
     public record Stored(String field, String personId, byte[] ciphertext) {}
 
-    /** @param connection the running transaction's */
+    /** @param connection the current transaction's connection */
     public FieldTable(Connection connection, PersonKeys keys) {
         this.connection = connection;
         this.keys = keys;
     }
 
     /**
-     * Writes or replaces a field.
+     * Inserts or replaces a field.
      *
-     * @return the commitment to the value, HMAC-SHA-256 under a salt that only the ciphertext holds, base64url
-     * @param key of that person; obtained before the transaction, since creating one waits for a quorum of its own
+     * @param key the subject key; obtained before the transaction, because creating one needs a separate quorum round
+     * @return the commitment to the value in base64url: an HMAC-SHA-256 keyed with a salt that only the ciphertext
+     *     contains
      */
     public String put(String caseNumber, String field, String personId, byte[] key, String value) {
         FieldSeal.Sealed sealed = FieldSeal.seal(key, caseNumber, field, value);
@@ -96,33 +97,33 @@ public final class FieldTable {
         return sealed.commitment();
     }
 
-    /** Under which name the entry of a list of persons is kept. */
+    /** Returns the name under which an entry in a list of persons is stored. */
     public static String entry(String list, int place) {
         return list + "[" + place + "]";
     }
 
-    /** Whether a name is that of an entry of a list of persons. */
+    /** Returns whether a name denotes an entry in a list of persons. */
     public static boolean isEntry(String name) {
         return ENTRY.matcher(name).matches();
     }
 
-    /** The place, from 0, in a name that {@linkplain #isEntry is an entry's}. */
+    /** Returns the zero-based index in an {@linkplain #isEntry entry name}. */
     public static int place(String entry) {
         return Integer.parseInt(entry, entry.lastIndexOf('[') + 1, entry.length() - 1, 10);
     }
 
-    /** The form's field that a name belongs to: itself, or the list that it is an entry of. */
+    /** Returns the form field key for a name: the list key for an entry, otherwise the name itself. */
     public static String field(String name) {
         Matcher entry = ENTRY.matcher(name);
         return entry.matches() ? entry.group(1) : name;
     }
 
-    /** Every personal field of a case that has a value, by field key. */
+    /** Returns the case's personal fields that have a value, by field key. */
     public Map<String, Opened> of(String caseNumber) {
         return opened(caseNumber, rows(caseNumber), keys);
     }
 
-    /** The same from rows that a case had at another time; what was erased since stays so. */
+    /** Decrypts the given rows, which may be historical. Values erased since then stay unreadable. */
     public static Map<String, Opened> opened(String caseNumber, List<Stored> rows, PersonKeys keys) {
         Map<String, Opened> opened = new HashMap<>();
         Map<String, SortedMap<Integer, Opened>> lists = new HashMap<>();
@@ -143,14 +144,14 @@ public final class FieldTable {
         return opened;
     }
 
-    /** Every row of a case; entries of lists one by one, emptied ones among them. */
+    /** Returns every row of a case, with list entries listed separately, including removed ones. */
     public List<Kept> kept(String caseNumber) {
         return rows(caseNumber).stream()
                 .map(row -> new Kept(row.field(), row.personId(), open(caseNumber, row, keys)))
                 .toList();
     }
 
-    /** Whether a field has a value that can be read, and so can be taken back. */
+    /** Returns whether a field has a readable value, and can therefore be cleared. */
     public boolean holds(String caseNumber, String field) {
         return Optional.ofNullable(of(caseNumber).get(field))
                 .flatMap(Opened::value)
@@ -158,8 +159,8 @@ public final class FieldTable {
     }
 
     /**
-     * Every place of a list of persons that ever had an entry; one that was removed has an empty text, under the key of
-     * whoever it was about.
+     * Returns every slot ever used in a list of persons. A removed entry is an empty string encrypted with its former
+     * subject's key.
      */
     public SortedMap<Integer, Opened> places(String caseNumber, String list) {
         SortedMap<Integer, Opened> places = new TreeMap<>();

@@ -12,25 +12,25 @@ import java.util.stream.Collectors;
 import org.chancery.engine.identity.Duty;
 import org.operaton.bpm.engine.task.Task;
 
-/** Whose duty open tasks are, asked for all of them at once. */
+/** Loads the candidates of many open tasks in one query. */
 public final class OpenDuties {
 
     private record Offer(String task, String group, String person) {}
 
     private final Connection connection;
 
-    /** @param connection the running transaction's */
+    /** @param connection the current transaction's connection */
     public OpenDuties(Connection connection) {
         this.connection = connection;
     }
 
-    /** @return task id to duty; a task that is completed at this moment is offered to nobody */
+    /** @return assignment by task id; a task completed concurrently has no candidates */
     public Map<String, Duty> of(List<Task> tasks) {
         return of(
                 tasks.stream().collect(Collectors.toMap(Task::getId, task -> Optional.ofNullable(task.getAssignee()))));
     }
 
-    /** @param tasks task id to the person id of its holder */
+    /** @param tasks the assignee's person id by task id */
     public Map<String, Duty> of(Map<String, Optional<String>> tasks) {
         if (tasks.isEmpty()) {
             return Map.of();

@@ -18,19 +18,18 @@ import org.chancery.engine.casefile.FieldTable.Opened;
 import org.chancery.engine.form.FormField;
 
 /**
- * Which place, and so which person's key, each entry of a list gets when the list is entered anew.
+ * Assigns a slot, and thus a subject key, to each entry when a list of persons is resubmitted.
  *
  * <ol>
- *   <li>An entry and one that the case holds that both state an identifier ({@link FormField#identifies}) are about the
- *       same person if and only if it is equal, whatever else they state.
- *   <li>Of the others they are about the same person if they share a text, if no text that both state differs, and if
- *       neither of the two is as much like another one.
- *   <li>Whoever is not recognised so gets a place that nobody had.
+ *   <li>If a new and a stored entry both have an identifier ({@link FormField#identifies}), they match if and only if
+ *       it is equal, regardless of other values.
+ *   <li>Other entries match if they share a text value, no text field present in both differs, and neither matches
+ *       another entry equally well.
+ *   <li>An unmatched entry gets a slot that was never used.
  * </ol>
- *
- * No two persons share a key, then; one person may come to have several, when a number is corrected or there is doubt.
- * The place that such a person leaves stays in the case's list of fields, emptied, under the key that it had, so that
- * whoever erases the person finds the key of the former version there.
+ * Two people therefore never share a key, but one person may get several if an identifier is corrected or a match is
+ * ambiguous. The vacated slot stays among the case's fields, emptied and under its old key, so that an erasure also
+ * finds the key of the earlier version.
  */
 final class PersonPlaces {
 
@@ -42,10 +41,10 @@ final class PersonPlaces {
     private final Map<Integer, Integer> rowAt = new HashMap<>();
 
     /**
-     * That an entry and what is held at a place may be about the same person.
+     * A possible match between a submitted entry and a stored slot.
      *
-     * @param shared how many texts are equal
-     * @param whole whether neither states a text that the other does not
+     * @param shared the number of equal text values
+     * @param whole whether both have exactly the same text fields
      */
     private record Likeness(int row, int place, boolean identified, long shared, boolean whole) {
 
@@ -68,9 +67,9 @@ final class PersonPlaces {
     }
 
     /**
-     * @param rows JSON objects, as entered
-     * @param kept what the case holds, by place, with what was removed (an empty text) and what was erased
-     * @return place to entry
+     * @param rows the submitted JSON objects
+     * @param kept the stored entries by slot, including removed (empty string) and erased ones
+     * @return the entries by slot
      */
     static SortedMap<Integer, String> of(FormField list, List<JsonNode> rows, SortedMap<Integer, Opened> kept) {
         return new PersonPlaces(list, rows, kept).placed(kept.isEmpty() ? 0 : kept.lastKey() + 1);
@@ -93,7 +92,7 @@ final class PersonPlaces {
         return placed;
     }
 
-    /** Somebody who is entered twice keeps the place where more was the same. */
+    /** Assigns matches by identifier. If a person is entered twice, the closer match gets the slot. */
     private void placeIdentified(List<Likeness> pairs) {
         for (Likeness pair :
                 pairs.stream().sorted(Likeness.BY_DEGREE.reversed()).toList()) {
@@ -134,7 +133,7 @@ final class PersonPlaces {
         return same ? Optional.of(new Likeness(row, place, !decisive.isEmpty(), shared, whole)) : Optional.empty();
     }
 
-    /** What tells persons apart; equal shares or dates of two of them say nothing. */
+    /** Returns the text values that distinguish people; equal shares or dates are not evidence of a match. */
     private static Map<String, String> texts(JsonNode entry) {
         Map<String, String> texts = new HashMap<>();
         for (Map.Entry<String, JsonNode> member : entry.properties()) {

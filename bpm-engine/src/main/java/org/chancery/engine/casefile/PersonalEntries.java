@@ -18,7 +18,7 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormInput;
 import org.chancery.engine.form.FormSchema;
 
-/** The personal values that a filled-in form brings, each with the person whose key is to seal it. */
+/** The personal values in a submitted form, each with the subject whose key encrypts it. */
 public final class PersonalEntries {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -26,23 +26,23 @@ public final class PersonalEntries {
     private final CasePersons persons;
     private final List<Entry> entries = new ArrayList<>();
 
-    /** A value as {@link FieldTable} keeps it. */
+    /** A value as {@link FieldTable} stores it. */
     private record Entry(String name, String person, String text) {}
 
     private PersonalEntries(CasePersons persons) {
         this.persons = persons;
     }
 
-    /** Of the form that a case is filed with. */
+    /** Extracts the personal values from a start form. */
     public static PersonalEntries filed(FormSchema form, Map<String, Object> values, CasePersons persons) {
         return of(form, values, persons, field -> false, list -> new TreeMap<>());
     }
 
     /**
-     * Of a form that is filled in later.
+     * Extracts the personal values from a later form.
      *
-     * @param holds whether the case holds something in this field, a list of persons aside
-     * @param kept what the case holds of a list of persons, by place
+     * @param holds tests whether the case has a value in a field other than a list of persons
+     * @param kept returns the stored entries of a list of persons, by slot
      */
     public static PersonalEntries of(
             FormSchema form,
@@ -53,7 +53,7 @@ public final class PersonalEntries {
         PersonalEntries entries = new PersonalEntries(persons);
         for (FormField field : form.fields()) {
             if (!field.takesPersonal() || !values.containsKey(field.key())) {
-                continue; // what was not sent stays as it is
+                continue; // fields that were not submitted stay unchanged
             }
             String text = values.get(field.key()).toString();
             if (field.isOfPersons()) {
@@ -65,7 +65,7 @@ public final class PersonalEntries {
         return entries;
     }
 
-    /** An entry that is gone becomes an empty text under the key it had, so that the record tells of it. */
+    /** Adds a list's entries. A removed entry becomes an empty string under its old key, so it is recorded. */
     private void list(FormField list, String json, SortedMap<Integer, Opened> kept) {
         SortedMap<Integer, String> placed = PersonPlaces.of(list, rows(list, json), kept);
         kept.forEach((place, entry) -> {
@@ -87,12 +87,12 @@ public final class PersonalEntries {
         }
     }
 
-    /** Whose keys are needed for {@link #keep}. */
+    /** Returns the persons whose keys {@link #keep} needs. */
     public Set<String> persons() {
         return entries.stream().map(Entry::person).collect(Collectors.toSet());
     }
 
-    /** Names of the values that are about one of these persons. */
+    /** Returns the names of the values whose subject matches the predicate. */
     public List<String> about(Predicate<String> person) {
         return entries.stream()
                 .filter(entry -> person.test(entry.person()))
@@ -100,7 +100,7 @@ public final class PersonalEntries {
                 .toList();
     }
 
-    /** The same as {@link #persons}, and whoever else any of these forms may bring something about, entries of lists aside. */
+    /** Returns {@link #persons} plus all other subjects that these forms can refer to, except list entries. */
     public Set<String> personsAlsoOf(Collection<FormSchema> forms) {
         Set<String> all = persons();
         forms.stream()
@@ -112,10 +112,10 @@ public final class PersonalEntries {
     }
 
     /**
-     * Seals them into the case.
+     * Encrypts the values and stores them in the case.
      *
-     * @return name to commitment, see {@link FieldTable#put}
-     * @param keys by person
+     * @param keys subject keys by person id
+     * @return commitment by name; see {@link FieldTable#put}
      */
     public Map<String, String> keep(FieldTable fields, String caseNumber, Map<String, byte[]> keys) {
         Map<String, String> commitments = new TreeMap<>();

@@ -7,14 +7,16 @@ import org.chancery.engine.EngineException;
 import org.operaton.bpm.engine.ProcessEngineException;
 
 /**
- * A face whose failures are refusals of ours, whatever path they came by: what a driver, MyBatis or the process engine
- * says quotes statements and their values, and helps nobody who asked.
+ * Translates a service's infrastructure exceptions into engine exceptions. Messages from the driver, MyBatis and the
+ * process engine quote statements and their values, and are of no use to the caller.
  */
 public final class PlainFailures {
 
     private PlainFailures() {}
 
-    /** The same face; exceptions of the engine and its database come out as {@link EngineException}, others as they are. */
+    /**
+     * Wraps a service so that process engine and database errors become {@link EngineException}. Others pass through.
+     */
     public static <T> T of(Class<T> face, T own) {
         return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (proxy, method, args) -> {
             try {

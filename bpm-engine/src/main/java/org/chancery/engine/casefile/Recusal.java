@@ -6,18 +6,18 @@ import java.util.Set;
 import org.chancery.engine.Ratings;
 
 /**
- * Keeps the follow-up of a rating from those who were rated (回避), should they work for the hotline too: it would tell
- * them who the rater is.
+ * Hides a rating's follow-up from the staff who were rated (回避), even if they also work for the hotline, because it
+ * would reveal the rater's identity.
  *
- * @param connection the running transaction's
+ * @param connection the current transaction's connection
  */
 record Recusal(Connection connection) {
 
     private record Link(String person, String group) {}
 
     /**
-     * Whether this is the follow-up of a case in which the person held a task, or one of their groups had one. A group
-     * that has tasks in the follow-up too does not count, or nobody would be left to do it.
+     * Returns whether this is the follow-up of a case in which the user or one of their groups had a task. Groups that
+     * also have tasks in the follow-up are exempt; otherwise no one could handle it.
      */
     boolean bars(CaseFile file, String personId, Set<String> groups) {
         if (!file.service().equals(Ratings.FOLLOW_UP) || file.applicant().equals(personId)) {

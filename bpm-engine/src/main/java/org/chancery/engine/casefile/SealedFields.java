@@ -9,7 +9,7 @@ import org.chancery.ledger.CommittedValue.Opened;
 import org.chancery.ledger.CommittedValue.Personal;
 import org.chancery.ledger.PersonKeys;
 
-/** Personal fields as one record set them: sealed in its row images, so that a later value never stands in for them. */
+/** Decrypts personal fields from one record's row images, so a later value is never returned in their place. */
 public final class SealedFields {
 
     private final PrivatePart part;
@@ -20,7 +20,7 @@ public final class SealedFields {
         this.keys = keys;
     }
 
-    /** The value with the personal field behind it; the same as before if it is none, or its key was erased. */
+    /** Adds the plaintext to a committed value. Returns it unchanged if it is not personal or was erased. */
     public CommittedValue opened(CommittedValue value) {
         return value.opened()
                 .flatMap(opened -> personal(value.name(), opened.value())

@@ -8,21 +8,21 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * One person's share of the office's work, which they do themselves or a deputy does for them.
+ * The scope of one user's work, which they or their deputy perform.
  *
- * @param personId whose it is
- * @param groups whose tasks belong to it
- * @param services keys of those it is confined to; empty for all
- * @param jurisdictions beginnings of the codes it is confined to; empty for all. A case that has none is everybody's.
+ * @param personId the user
+ * @param groups the candidate groups in scope
+ * @param services keys of the services in scope; empty for all
+ * @param jurisdictions the code prefixes in scope; empty for all. A case without a jurisdiction matches any prefix.
  */
 public record Seat(String personId, Set<String> groups, Set<String> services, Set<String> jurisdictions) {
 
-    /** Whether a case is among its services and jurisdictions. */
+    /** Returns whether the case's service and jurisdiction are in scope. */
     public boolean covers(CaseFile file, CaseTable cases) {
         return covers(file.service(), () -> cases.jurisdiction(file.number()));
     }
 
-    /** @param jurisdiction as {@link CaseTable#jurisdiction} tells it */
+    /** @param jurisdiction supplies the case's stored jurisdiction; see {@link CaseTable} */
     public boolean covers(String service, Supplier<Optional<String>> jurisdiction) {
         if (!services.isEmpty() && !services.contains(service)) {
             return false;
@@ -35,10 +35,10 @@ public record Seat(String personId, Set<String> groups, Set<String> services, Se
     }
 
     /**
-     * The same as a condition of a statement.
+     * Returns the scope as an SQL condition.
      *
-     * @param alias what {@code CH_CASE} is called there
-     * @param values gets the condition's parameters, in their order
+     * @param alias the alias of {@code CH_CASE} in the statement
+     * @param values receives the condition's parameters, in order
      */
     public String covers(String alias, List<Object> values) {
         String condition = "1 = 1";

@@ -13,7 +13,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.DatabaseAway;
 import org.chancery.engine.gate.GateRefused;
 
-/** Statements with positional parameters: text, long, {@link Instant} (as epoch milliseconds), bytes, empty Optional. */
+/**
+ * Runs SQL with positional parameters: strings, longs, {@link Instant} (as epoch milliseconds), bytes and empty
+ * optionals.
+ */
 public final class Sql {
 
     /** Reads one row. */
@@ -45,7 +48,7 @@ public final class Sql {
         }
     }
 
-    /** The gate's own reason where the gate refused. */
+    /** Translates an SQL exception, preserving the commit gate's reason if the gate rejected the statement. */
     public static EngineException refusal(SQLException e) {
         return GateRefused.reason(e)
                 .or(() -> DatabaseAway.reason(e))
@@ -72,7 +75,7 @@ public final class Sql {
 
     private static void set(PreparedStatement statement, int position, Object value) throws SQLException {
         switch (value) {
-            case null -> statement.setNull(position, Types.BIGINT); // times are the only columns that may be absent
+            case null -> statement.setNull(position, Types.BIGINT); // only time columns are nullable
             case Instant time -> statement.setLong(position, time.toEpochMilli());
             case Long number -> statement.setLong(position, number);
             case Integer number -> statement.setInt(position, number);

@@ -16,8 +16,8 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 
 /**
- * Runs a block as one engine command: every call of the engine's services inside it and every statement on the given
- * connection stand or fall together, in one database transaction and therefore in one leaf of the ledger.
+ * Runs a block as one engine command. All engine service calls and statements on the given connection are atomic: one
+ * database transaction and therefore one ledger leaf.
  */
 public final class Transactions {
 
@@ -31,9 +31,9 @@ public final class Transactions {
     }
 
     /**
-     * @param block gets the transaction's connection, which it neither commits nor closes
-     * @throws EngineException if the transaction was refused; nothing was changed then, unless it is {@link
-     *     EngineException.UnknownOutcome}
+     * @param block receives the transaction's connection and must not commit or close it
+     * @throws EngineException if the transaction was rejected; nothing was changed unless it is
+     *     {@link EngineException.UnknownOutcome}
      */
     public <T> T run(Function<Connection, T> block) {
         try {
@@ -44,11 +44,10 @@ public final class Transactions {
     }
 
     /**
-     * Like {@link #run}, and again if another transaction changed the same rows in between: branches of one case that
-     * are completed at the same moment meet at their gateway. The loser was rolled back whole, so it may simply act
-     * again, up to ten times, on what it finds then.
+     * Like {@link #run}, with up to ten attempts on optimistic locking conflicts, e.g. when concurrently completed
+     * branches meet at a gateway. The losing transaction is fully rolled back, so retrying on the new state is safe.
      *
-     * @throws EngineException.NotCurrent if it lost each time
+     * @throws EngineException.NotCurrent if every attempt conflicted
      */
     public <T> T runInTurn(Function<Connection, T> block) {
         for (int attempt = 1; ; attempt++) {
@@ -63,10 +62,10 @@ public final class Transactions {
     }
 
     /**
-     * Does an act and takes it back whole. For acts that change the engine's own entities alone: of those nothing reaches
-     * the database before the commit, so a standby can tell too.
+     * Executes a command and rolls it back. Only for commands that change nothing but the engine's own entities: those
+     * are not flushed before commit, so this also works on a standby.
      *
-     * @throws EngineException what the act was refused with
+     * @throws EngineException if the command would be rejected
      */
     public void rehearse(Runnable act) {
         try {
@@ -87,12 +86,12 @@ public final class Transactions {
         }
     }
 
-    /** Only an exception makes the engine roll back; one of this kind it does not log as an error. */
+    /** Forces a rollback, which needs an exception. The engine does not log this type as an error. */
     private static final class Rehearsed extends BadUserRequestException {
 
         private static final long serialVersionUID = 1;
 
-        /** @param refusal null if there was none */
+        /** @param refusal null if the command succeeded */
         Rehearsed(EngineException refusal) {
             super("dry run rolled back", refusal);
         }
@@ -107,7 +106,7 @@ public final class Transactions {
         return false;
     }
 
-    /** Each loser waits a different time, or they would meet again. */
+    /** Sleeps for a random time so that the same transactions do not conflict again. */
     private static boolean pause(int attempt) {
         try {
             Thread.sleep(ThreadLocalRandom.current().nextInt(PAUSE_MILLIS * attempt));
@@ -118,12 +117,12 @@ public final class Transactions {
         }
     }
 
-    /** The connection of the command that runs on this thread. */
+    /** Returns the connection of the command running on this thread. */
     public static Connection connection(CommandContext context) {
         return context.getDbSqlSession().getSqlSession().getConnection();
     }
 
-    /** The engine wraps what listeners and commits throw; the reason is found at the bottom. */
+    /** Translates an exception by searching its causes, since the engine wraps listener and commit errors. */
     static EngineException refusal(RuntimeException thrown) {
         Optional<EngineException> gate = GateRefused.reason(thrown);
         if (gate.isPresent()) {

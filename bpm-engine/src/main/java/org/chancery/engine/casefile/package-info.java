@@ -1,2 +1,2 @@
-/** What the engine keeps of a case beside Operaton's own rows: its file ({@code CH_CASE}) and its personal fields. */
+/** Case persistence beyond Operaton's own tables: the case row ({@code CH_CASE}) and its personal fields. */
 package org.chancery.engine.casefile;

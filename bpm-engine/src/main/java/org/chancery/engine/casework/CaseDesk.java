@@ -22,7 +22,7 @@ import org.chancery.engine.task.Standing;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
 
-/** The face of cases: each call checks what its actor may see and answers from one transaction. */
+/** Implements the case service. Each call checks what the actor may see and reads in one transaction. */
 final class CaseDesk implements Cases {
 
     private final Transactions transactions;
@@ -99,7 +99,7 @@ final class CaseDesk implements Cases {
                 seen.leaves().stream().filter(one -> one <= leaf).toList());
     }
 
-    /** For whoever is to put right what was done in a case, and has no part in it. */
+    /** Returns the fields visible to a user who reviews the handling of a case without being involved in it. */
     List<Field> fromOutside(Connection connection, CaseFile file) {
         return fields.of(connection, file, rights.fromOutside(file)).stream()
                 .filter(field -> field.state() == Field.State.SHOWN)
@@ -147,7 +147,7 @@ final class CaseDesk implements Cases {
         return receipts.page(seen.file(), seen.salt(), seen.sight(), seen.leaves());
     }
 
-    /** A case, how far its reader sees into it, and what is needed to show them its records. */
+    /** A case, the user's visibility of it and the data needed to disclose its records. */
     private record Seen(CaseFile file, Sight sight, byte[] salt, List<Long> leaves) {
 
         static Seen of(Connection connection, CaseFile file, Sight sight) {
@@ -171,7 +171,7 @@ final class CaseDesk implements Cases {
         return told.flatMap(one -> receipts.latestStatus(one.pseudonym(), one.leaves()));
     }
 
-    /** A case that this person may not know of is answered like one that does not exist. */
+    /** Applies a function to a visible case. A case hidden from the user is reported as not found. */
     private <T> T seen(Connection connection, Actor actor, String number, BiFunction<CaseFile, Sight, T> answer) {
         CaseTable cases = new CaseTable(connection);
         return cases.byNumber(number)

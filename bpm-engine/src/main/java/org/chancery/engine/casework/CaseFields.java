@@ -21,8 +21,8 @@ import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.HistoryService;
 
 /**
- * What was entered and decided in a case, as far as a person may know it: fields of its start form, then of its task
- * forms, in form order, then the numbers that templates have issued.
+ * Reads the entered and decided values of a case that a user may see: start form fields, then task form fields, in form
+ * order, then the numbers issued by templates.
  */
 final class CaseFields {
 
@@ -46,12 +46,12 @@ final class CaseFields {
         return of(file, sight, variables, new FieldTable(connection, keys).of(file.number()));
     }
 
-    /** Personal fields by key, from rows of another time. */
+    /** Decrypts historical rows into personal fields by key. */
     Map<String, FieldTable.Opened> opened(String caseNumber, List<FieldTable.Stored> rows) {
         return FieldTable.opened(caseNumber, rows, keys);
     }
 
-    /** The same of other variables and personal fields than the present ones. */
+    /** Builds the fields from the given variables and personal fields instead of the current ones. */
     List<Field> of(CaseFile file, Sight sight, Map<String, Object> variables, Map<String, FieldTable.Opened> personal) {
         Map<String, String> chinese = models.texts(file.definitionId(), "zh-CN");
         Map<String, String> english = models.texts(file.definitionId(), "en");
@@ -74,7 +74,7 @@ final class CaseFields {
         return fields;
     }
 
-    /** Each entry of a list of persons is a field of its own, since one of them may be erased alone. */
+    /** Creates one field per entry in a list of persons, because entries can be erased individually. */
     private static List<Field> personal(String key, Map<String, String> labels, FieldTable.Opened opened, Sight sight) {
         if (opened.entries().isEmpty()) {
             return List.of(personal(key, key, labels, opened, sight));

@@ -20,8 +20,8 @@ import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /**
- * Keeps {@code CH_CASE} in step with its root process instance, and sees to it that no person starts one beside it:
- * without a case there would be no applicant, no rights and no trail.
+ * Synchronises {@code CH_CASE} with the root process instance. Prevents users from starting an instance without a case,
+ * which would have no applicant, permissions or audit trail.
  */
 final class CaseListener implements ExecutionListener {
 
@@ -34,7 +34,7 @@ final class CaseListener implements ExecutionListener {
     @Override
     public void notify(DelegateExecution execution) {
         if (!(execution instanceof ExecutionEntity instance) || instance.getSuperExecution() != null) {
-            return; // called from another process, whose case it belongs to
+            return; // a called process belongs to its caller's case
         }
         CaseTable cases = new CaseTable(Transactions.connection(Context.getCommandContext()));
         Optional<CaseFile> file =
@@ -69,7 +69,7 @@ final class CaseListener implements ExecutionListener {
         }
     }
 
-    /** A model that says nothing of its outcome has done what was applied for, unless it was cut short. */
+    /** Returns the final status. Without an explicit outcome it is granted, or withdrawn if it was cancelled. */
     private static Status endStatus(CaseFile file, ExecutionEntity instance) {
         boolean said = file.status() != Status.OPEN && file.status() != Status.SUPPLEMENT_ASKED;
         if (said) {
@@ -79,8 +79,8 @@ final class CaseListener implements ExecutionListener {
     }
 
     /**
-     * The number of the case an execution belongs to, also within called processes. A business key says it only while
-     * the case's own process begins and has not been noted yet: within a called process it is the model's.
+     * Finds the case number of an execution, including in called processes. The business key is used only while the
+     * root process is starting and not yet linked; in a called process, the model controls it.
      */
     static Optional<String> number(DelegateExecution execution) {
         String root = ((ExecutionEntity) execution).getRootProcessInstanceId();

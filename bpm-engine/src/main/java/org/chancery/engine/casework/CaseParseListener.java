@@ -6,7 +6,7 @@ import org.operaton.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
-/** Puts the {@link CaseListener} on the start and end of every process as the engine reads a model. */
+/** Adds the {@link CaseListener} to the start and end of every process when a model is parsed. */
 final class CaseParseListener extends AbstractBpmnParseListener {
 
     private final ExecutionListener listener;

@@ -23,8 +23,8 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * A case as it stood once one of its records was made: from what the ledger says that its records did to its rows, and from
- * nothing that lies in the database now. Who sees what of it, and which persons can be read, is as it is today.
+ * Rebuilds a case as of one of its records from the ledger's row images, not from the current database rows. Current
+ * permissions and erasures apply.
  */
 final class CasePast {
 
@@ -48,8 +48,8 @@ final class CasePast {
     }
 
     /**
-     * @param now the case as it stands today
-     * @param leaves places of its records up to the wanted one, ascending
+     * @param now the case's current state
+     * @param leaves indexes of its records up to the requested one, ascending
      */
     View view(CaseFile now, Sight sight, List<Long> leaves) {
         PastRows rows = new PastRows(Set.of("CH_CASE", "CH_FIELD", EXECUTIONS, INCIDENTS, VISITS, VARIABLES));
@@ -90,7 +90,7 @@ final class CasePast {
         return row.has(column) ? Optional.of(Instant.ofEpochMilli(row.number(column))) : Optional.empty();
     }
 
-    /** Where an execution stands that encloses no other one. */
+    /** Returns the elements of the executions that have no children. */
     private static List<String> tokens(CaseFile then, PastRows rows) {
         List<Row> executions = rows.of(EXECUTIONS, OF_ROOT, then.rootId())
                 .filter(execution -> !execution.is("IS_EVENT_SCOPE_")) // a subprocess that ended and may be compensated
@@ -134,7 +134,7 @@ final class CasePast {
         return variables;
     }
 
-    /** As the engine reads it back: variables are text, number, boolean, date or absent. */
+    /** Converts a row to the value that the engine would return: a string, number, boolean, date or null. */
     private static Object value(Row variable) {
         return switch (variable.text("VAR_TYPE_")) {
             case "string" -> variable.values().get("TEXT_");

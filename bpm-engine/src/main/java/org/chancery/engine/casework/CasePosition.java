@@ -14,7 +14,7 @@ import org.chancery.engine.model.ProcessFile;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.ActivityInstance;
 
-/** Where a case stands on its diagram. */
+/** Determines a case's position in its diagram. */
 final class CasePosition {
 
     private final ProcessEngine engine;
@@ -26,19 +26,19 @@ final class CasePosition {
     }
 
     /**
-     * One visit to an element.
+     * An activity instance.
      *
-     * @param entered in any unit that grows with time
-     * @param completed in the same; empty if it has not ended, or was cancelled
+     * @param entered the start time, in any increasing unit
+     * @param completed the end time in the same unit; empty if it is active or was cancelled
      */
     record Visit(String element, long entered, Optional<Long> completed) {}
 
-    /** The id that the diagram has: the body of an activity of several instances is not drawn. */
+    /** Returns the element's id in the diagram, which has no separate multi-instance body. */
     static String drawn(String element) {
         return element.replace("#multiInstanceBody", "");
     }
 
-    /** Elements that hold a token now, each once. */
+    /** Returns the distinct elements that currently hold a token. */
     List<String> tokens(CaseFile file) {
         ActivityInstance root =
                 file.endedAt().isPresent() ? null : engine.getRuntimeService().getActivityInstance(file.rootId());
@@ -75,8 +75,8 @@ final class CasePosition {
     }
 
     /**
-     * Elements that were passed, and the flows between them. Operaton keeps no flows: one counts as passed when its source
-     * was completed and its target was entered afterwards.
+     * Returns the passed elements and the flows between them. Operaton does not record flows, so a flow counts as taken
+     * if its target was entered after its source completed.
      */
     static List<String> passed(List<Visit> visits, ProcessFile process) {
         Map<String, Long> completed = new HashMap<>();
@@ -94,7 +94,7 @@ final class CasePosition {
         return List.copyOf(passed);
     }
 
-    /** Element id to the reason it is stuck. */
+    /** Returns the incident messages by element id. */
     Map<String, String> incidents(CaseFile file) {
         Map<String, String> incidents = new HashMap<>();
         engine.getRuntimeService()

@@ -24,7 +24,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.chancery.ledger.Receipt;
 
-/** Receipts of a case's records with the values that their holder may see. */
+/** Creates receipts for a case's records, disclosing the values that the recipient may see. */
 final class CaseReceipts {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +35,7 @@ final class CaseReceipts {
     private final PersonKeys keys;
     private final Function<Leaf, Optional<PrivatePart>> opening;
 
-    /** @param opening opens a leaf's private part */
+    /** @param opening decrypts a leaf's private part */
     CaseReceipts(Ledger ledger, DeployedFiles files, PersonKeys keys, Function<Leaf, Optional<PrivatePart>> opening) {
         this.ledger = ledger;
         this.files = files;
@@ -44,7 +44,7 @@ final class CaseReceipts {
         this.opening = opening;
     }
 
-    /** For the person whose sight this is, personal fields included as far as it reaches. */
+    /** Creates a receipt with the values that the viewer may see, including personal fields. */
     Receipt shown(byte[] caseSalt, Sight sight, long leaf) {
         return receipt(caseSalt, leaf, (value, part) -> {
             if (!sight.tells(value.name())) {
@@ -54,7 +54,9 @@ final class CaseReceipts {
         });
     }
 
-    /** For whoever it is handed to: what forms ask for and is not personal; nothing that was derived from a person. */
+    /**
+     * Creates a page for third parties. It discloses non-personal form values, but nothing derived from personal data.
+     */
     CasePage page(CaseFile file, byte[] caseSalt, Sight sight, List<Long> leaves) {
         Set<String> asked = files.entryFields(file.definitionId());
         List<Receipt> receipts = leaves.stream()
@@ -74,7 +76,7 @@ final class CaseReceipts {
                 : new CasePage(receipts, Optional.empty(), Map.of());
     }
 
-    /** The newest of these records that states, or may state, a status of the case with this pseudonym, without values. */
+    /** Returns a receipt without values for the latest of these records that may contain the case's status. */
     Optional<Receipt> latestStatus(String pseudonym, List<Long> leaves) {
         return leaves.reversed().stream()
                 .filter(leaf -> statesStatus(ledger.leaf(leaf), pseudonym))
@@ -83,8 +85,9 @@ final class CaseReceipts {
     }
 
     /**
-     * A record of several cases names none; each of its transitions names its own. One that shows nothing of its
-     * transitions may state any status: whoever is given it sees that there is no answer.
+     * Returns whether a record may contain the case's status. In a multi-case record, each transition identifies its
+     * own case. A record with no public transitions could contain any status, so it matches and its recipient sees that
+     * the status is unknown.
      */
     static boolean statesStatus(Leaf leaf, String pseudonym) {
         try {
@@ -106,8 +109,8 @@ final class CaseReceipts {
     }
 
     /**
-     * A record of several cases has a seed of its own instead of a case's. Who may see one of them must not open what
-     * belongs to another.
+     * Returns whether a record belongs to one case. A multi-case record has its own seed, and a viewer of one case must
+     * not be able to open another's values.
      */
     private static boolean ofOneCase(PrivatePart part) {
         return part.seed().length == 0;

@@ -38,10 +38,10 @@ import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
-/** Files an application: checks the form, parts personal values from others, and starts the process with its case. */
+/** Submits an application: validates the form, separates personal values and starts the case's process. */
 final class CaseStart {
 
-    /** Code of the refusal of a filing in the course of which another version came into force. */
+    /** Error code used when another version becomes active during a submission. */
     private static final String OVERTAKEN = "case.version-replaced";
 
     private static final int ATTEMPTS = 3;
@@ -90,7 +90,7 @@ final class CaseStart {
                 try {
                     return startUnderNewest(actor, service, entered, once);
                 } catch (NotPermitted | EngineException.NotFound | EngineException.InvalidInput refusal) {
-                    // only now, so that a filing on any other day pays nothing for it
+                    // checked only after a rejection, so the normal path has no extra cost
                     boolean otherLaw = commencement.settle() || refusal.code().equals(OVERTAKEN);
                     if (!otherLaw || attempt == ATTEMPTS) {
                         throw refusal;
@@ -113,12 +113,12 @@ final class CaseStart {
         }
     }
 
-    /** The same call, made twice at once: the other one may have filed it. */
+    /** Finds the case if a concurrent identical call has created it. */
     private Optional<String> filedMeanwhile(OnceOnly once, Map<String, Object> entered) {
         try {
             return before.number(once, entered);
         } catch (EngineException.NoQuorum | EngineException.NotCurrent cannotTell) {
-            return Optional.empty(); // these say that nothing was changed, which only the first refusal knows
+            return Optional.empty(); // these errors imply that nothing changed, which only the original error can establish
         }
     }
 
@@ -153,13 +153,13 @@ final class CaseStart {
             variables.put("organisation", actor.organisation());
             form.fields().stream()
                     .filter(field -> !field.personal())
-                    // absent ones as null: FEEL and JUEL know them then
+                    // set absent fields to null so that FEEL and JUEL can resolve them
                     .forEach(field -> variables.put(field.key(), values.get(field.key())));
             Map<String, String> commitments = personal.keep(new FieldTable(connection, keys), number, made);
             String root = runtime.startProcessInstanceById(definition.getId(), number, variables)
                     .getProcessInstanceId();
             new CaseTransitions(connection, root).entered(commitments);
-            // a key may have been destroyed since it was made
+            // a key may have been erased since it was created
             caseKeys.refuseErased(actor.personId());
             made.keySet().forEach(caseKeys::refuseErased);
             if (!commencement.stillHolds(
@@ -171,8 +171,8 @@ final class CaseStart {
     }
 
     /**
-     * A case that is filed between the decision to erase its applicant and its end would be erased though nobody decided
-     * on it. Until this one is filed, nobody confirms a request that waits.
+     * Rejects an applicant whose erasure is confirmed but unfinished, because the new case would be erased without
+     * review. Also locks pending requests so they cannot be confirmed until this transaction ends.
      */
     private static void refuseBeingErased(Connection connection, String applicant) {
         if (new ErasureTable(connection).lockOpen(applicant).stream().anyMatch(one -> one.state() == State.CONFIRMED)) {
@@ -180,7 +180,7 @@ final class CaseStart {
         }
     }
 
-    /** Every form of the process: their persons' keys are made together, so that no clerk waits for one later. */
+    /** Returns all forms of the process. Their subject keys are created up front so that clerks need not wait. */
     private List<FormSchema> forms(ProcessDefinition definition) {
         ProcessFile process = models.files().process(definition.getId());
         return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())

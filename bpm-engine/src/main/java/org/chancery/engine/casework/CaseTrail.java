@@ -23,7 +23,7 @@ import org.chancery.engine.rights.CaseRights.Sight;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
-/** A case's transitions as the ledger has them. Leaves never change, so what was read once is kept. */
+/** Reads a case's transitions from the ledger. Leaves are immutable, so parsed records are cached. */
 final class CaseTrail {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -31,7 +31,7 @@ final class CaseTrail {
     private static final TypeReference<List<Map<String, Object>>> OBJECTS = new TypeReference<>() {};
     private static final TypeReference<Map<String, Map<String, Object>>> WITHHELD = new TypeReference<>() {};
     private static final Set<String> COMMON = Set.of("case", "process", "version", "model");
-    /** Members that a step says in fields of its own, or that only a verifier needs. */
+    /** JSON members that have their own field in a step, or that only a verifier needs. */
     private static final Set<String> TOLD = Set.of("type", "at", "element", "case", "instance", "process", "model");
 
     private final Ledger ledger;
@@ -40,8 +40,7 @@ final class CaseTrail {
     private final RecentLeaves<Record> recent = new RecentLeaves<>();
 
     /**
-     * A leaf's transitions as everybody may read them and, apart from those, what its public part withholds (number of
-     * the transition to path and value); who acted for which organisation, and when.
+     * A leaf's public transitions, its withheld values (by transition number and path), actor, organisation and time.
      */
     private record Record(
             List<Map<String, Object>> transitions,
@@ -50,7 +49,7 @@ final class CaseTrail {
             String organisation,
             String time) {
 
-        /** A transition with those of its withheld values that this sight lets see; none of them is kept. */
+        /** Returns an uncached copy of a transition with the withheld values that the viewer may see. */
         Map<String, Object> seen(int number, Sight sight) {
             Map<String, Object> seen = copy(transitions.get(number));
             withheld.getOrDefault(Integer.toString(number), Map.of()).forEach((path, value) -> {
@@ -62,14 +61,14 @@ final class CaseTrail {
         }
     }
 
-    /** @param opening opens a leaf's private part */
+    /** @param opening decrypts a leaf's private part */
     CaseTrail(Ledger ledger, DeployedFiles files, Function<Leaf, Optional<PrivatePart>> opening) {
         this.ledger = ledger;
         this.files = files;
         this.opening = opening;
     }
 
-    /** The case's steps. Values that are not public are told as far as {@code sight} reaches. */
+    /** Returns the case's steps, including the non-public values that the viewer may see. */
     List<Step> of(Connection connection, CaseFile file, Sight sight) {
         CaseLeaves leaves = new CaseLeaves(connection);
         Optional<String> pseudonym = leaves.pseudonym(file.rootId());
@@ -102,7 +101,7 @@ final class CaseTrail {
         return record;
     }
 
-    /** Bytes of all that a record's transitions are read from. */
+    /** Returns the size in bytes of the data from which a record's transitions are parsed. */
     private static long length(Leaf leaf, Optional<PrivatePart> part) {
         return leaf.publicPart().length
                 + part.map(found -> (long) found.details().length + found.withheld().length)
@@ -124,7 +123,7 @@ final class CaseTrail {
         }
     }
 
-    /** What a transition does not say of itself, its record says for it. */
+    /** Parses the transitions, filling in missing common members from the record. */
     private static List<Map<String, Object>> transitions(Map<String, Object> members, Optional<PrivatePart> part)
             throws IOException {
         Map<String, Object> common = new HashMap<>(members);
@@ -138,7 +137,7 @@ final class CaseTrail {
         return transitions;
     }
 
-    /** What was set; the commitments stand in the receipt. A variable that is public stands there in clear instead. */
+    /** Replaces commitments, which belong in receipts, with the assigned names, including public variables. */
     private static void nameSet(Map<String, Object> transition) {
         Set<String> names = new TreeSet<>(members(transition.get("set")));
         if ("variable".equals(transition.get("type"))) {
@@ -159,7 +158,7 @@ final class CaseTrail {
         return withheld.length > 0 ? JSON.readValue(withheld, WITHHELD) : Map.of();
     }
 
-    /** A copy of a transition down to the maps that {@link #put} writes to. */
+    /** Copies a transition, including the nested maps that {@link #put} modifies. */
     private static Map<String, Object> copy(Map<?, ?> transition) {
         Map<String, Object> copy = new HashMap<>();
         transition.forEach((name, value) ->
@@ -167,7 +166,7 @@ final class CaseTrail {
         return copy;
     }
 
-    /** Puts a withheld value where it would stand, had it been public. */
+    /** Inserts a withheld value where it would appear if it were public. */
     private static void put(Map<String, Object> transition, String path, Object value) {
         int dot = path.indexOf('.');
         String outer = dot < 0 ? "" : path.substring(0, dot);

@@ -13,7 +13,7 @@ import org.chancery.ledger.Lawfulness;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.Witnesses;
 
-/** Reads what witnesses have signed of the log for what it says of one case. */
+/** Derives each witness's progress on one case from what it has signed for the whole log. */
 final class CaseWitnesses {
 
     private final String pseudonym;
@@ -21,8 +21,8 @@ final class CaseWitnesses {
     private final Set<Long> own;
 
     /**
-     * @param pseudonym the case's name in public
-     * @param leaves its entries, ascending, at least one
+     * @param pseudonym the case's public pseudonym
+     * @param leaves its entry indexes, ascending; must not be empty
      */
     CaseWitnesses(String pseudonym, List<Long> leaves) {
         this.pseudonym = pseudonym;
@@ -41,7 +41,7 @@ final class CaseWitnesses {
                 .toList();
     }
 
-    /** What keeps it from entries of other cases is told on the ledger's page. */
+    /** Reports a witness's errors only if they affect this case; the ledger page shows the others. */
     private Witnessed of(WitnessStatus status, Optional<Lawfulness> said) {
         long newest = leaves.getLast();
         boolean cosigned = status.head().size() > newest;
@@ -56,7 +56,7 @@ final class CaseWitnesses {
                 judged ? Optional.empty() : status.silence());
     }
 
-    /** A statement covers an entry if it speaks of more entries than stand before that one. */
+    /** Summarises a statement, which covers the entries whose index is below its tree size. */
     private Optional<Stated> of(Lawfulness said) {
         return leaves.reversed().stream()
                 .filter(leaf -> leaf < said.head().size())

@@ -72,8 +72,8 @@ import org.operaton.bpm.engine.impl.history.handler.HistoryEventHandler;
 import org.operaton.bpm.engine.impl.persistence.deploy.Deployer;
 
 /**
- * All that stands above Operaton on a node: what it may run, what each person may do, and the faces of models, cases
- * and tasks. Before the engine is built it confines it ({@link #plugin()}); afterwards it opens the faces.
+ * Assembles everything above Operaton on a node: execution restrictions, authorisation and the services.
+ * {@link #plugin()} restricts the process engine before it is built; the services are created afterwards.
  */
 public final class Casework {
 
@@ -83,11 +83,11 @@ public final class Casework {
     private final Map<Object, Object> works;
     private final CaseTerms terms;
 
-    /** The faces over one engine. */
+    /** The services and background components of one engine. */
     public record Faces(
             Desks desks, Rounds rounds, ReadAhead readAhead, Runnable deployServices, DeployedModels models) {}
 
-    /** Of an engine that has no other shard beside it. */
+    /** Creates the bootstrap for an engine without other shards. */
     public Casework(EngineConfig config, PersonKeys keys) {
         this(config, keys, OwnShard.alone(config.clock()));
     }
@@ -123,7 +123,7 @@ public final class Casework {
         return process.templates().get(at.getCurrentActivityId());
     }
 
-    /** Confines the engine; to be added to its configuration before it is built. */
+    /** Returns the plugin that restricts the engine. Add it to the configuration before building the engine. */
     public ProcessEnginePlugin plugin() {
         return new AbstractProcessEnginePlugin() {
             @Override
@@ -150,7 +150,7 @@ public final class Casework {
         engine.setConfigureScriptEngineHostAccess(false);
         engine.setEnableXxeProcessing(false);
         engine.setJavaSerializationFormatEnabled(false);
-        engine.setEnforceHistoryTimeToLive(false); // history is part of the state; nothing of it expires
+        engine.setEnforceHistoryTimeToLive(false); // history is part of the state and never expires
 
         List<BpmnParseListener> listeners = new ArrayList<>(
                 Optional.ofNullable(engine.getCustomPreBPMNParseListeners()).orElse(List.of()));
@@ -176,11 +176,11 @@ public final class Casework {
     }
 
     /**
-     * Opens the faces over the built engine.
+     * Creates the services for the built engine.
      *
-     * @param opening opens a leaf's private part
-     * @param opinion what a judge on this node has to say of a case, by its pseudonym
-     * @param reached the last state of which this node keeps a snapshot
+     * @param opening decrypts a leaf's private part
+     * @param opinion looks up this node's conformance result for a case pseudonym
+     * @param reached supplies the state hash of this node's latest snapshot
      */
     public Faces open(
             ProcessEngineConfigurationImpl configuration,
@@ -298,12 +298,12 @@ public final class Casework {
                                         new NodeDesk(transactions, config.clock(), members.roster(), upgrades))),
                 new Rounds(rounds, config.timers().rounds()),
                 readAhead,
-                // new models may name work that nodes of the last release do not have
+                // new models may call handlers that nodes on the previous release do not have
                 () -> upgrades.whenNewest(() -> deployServices(commencement, transactions)),
                 models);
     }
 
-    /** Further shards adopt them, and count by the same calendars. */
+    /** Deploys the bundled services on the main shard. Other shards adopt them and use the same calendars. */
     private void deployServices(Commencement commencement, Transactions transactions) {
         if (shard.isMain()) {
             commencement.deployShipped();

@@ -24,9 +24,9 @@ import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /**
- * Opens the faces of the {@link ControlRoom} over one engine.
+ * Creates the {@link ControlRoom} for one engine.
  *
- * @param rounds gets what they have to see to unasked, while this node leads
+ * @param rounds collects the services' background tasks, which run on the leader
  */
 record ControlRoomDesks(
         EngineConfig config,

@@ -2,7 +2,7 @@ package org.chancery.engine.casework;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Services that are new or changed are deployed once: at the start, or by a standby when it first leads. */
+/** Deploys new or changed services once: at start-up, or when a standby first becomes leader. */
 public final class Deploying {
 
     private final Runnable deployment;
@@ -19,7 +19,7 @@ public final class Deploying {
                 deployment.run();
                 deployed = true;
             } finally {
-                done.set(deployed); // the next opening tries again
+                done.set(deployed); // after a failure, retry when the gate next opens
             }
         }
     }

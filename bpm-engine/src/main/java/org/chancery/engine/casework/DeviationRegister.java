@@ -17,12 +17,13 @@ import org.chancery.engine.gate.Digests;
 import org.chancery.engine.register.RegisterTables;
 
 /**
- * Who gave which ground for a deviation and who confirmed it, in the gated registers: in rebuild and audit like every
- * row of the engine. Grounds are numbered from 0; the entry that holds one is found by the record's own numbering.
+ * Stores the proposed reasons for deviations and their confirmations in the gated registers, so they are rebuilt and
+ * audited like other engine rows. Reasons are numbered from 0; a reason's ledger entry is found by the record's own
+ * numbering.
  */
 final class DeviationRegister {
 
-    /** More than this many grounds for one deviation are a quarrel, not a record. */
+    /** Maximum number of proposed reasons per deviation. */
     static final int MOST_GROUNDS = 10;
 
     private static final String GROUNDS = "chancery.deviation-grounds";
@@ -38,13 +39,13 @@ final class DeviationRegister {
         this.caseNumber = caseNumber;
     }
 
-    /** A ground as it was given. */
+    /** A proposed reason and its author. */
     record Given(Person by, String ground) {}
 
-    /** @param ground number of the ground that was confirmed */
+    /** @param ground index of the confirmed reason */
     record Confirmed(Person by, int ground) {}
 
-    /** Oldest first. */
+    /** Returns the proposed reasons, oldest first. */
     List<Given> grounds(Place deviation) {
         List<Given> grounds = new ArrayList<>();
         for (Optional<String> next = ground(deviation, 0); next.isPresent(); next = ground(deviation, grounds.size())) {
@@ -66,24 +67,24 @@ final class DeviationRegister {
                 .map(value -> new Confirmed(person(value), Integer.parseInt(value.get("number"))));
     }
 
-    /** @return false, with nothing changed, if somebody gave one at the same moment */
+    /** @return false, with nothing changed, if another reason was added concurrently */
     boolean give(Place deviation, int number, Person by, String ground) {
         return registers.enter(GROUNDS, key(deviation) + " " + number, write(by, "ground", ground));
     }
 
-    /** @return false, with nothing changed, if it was confirmed before */
+    /** @return false, with nothing changed, if the deviation is already confirmed */
     boolean confirm(Place deviation, int number, Person by) {
         return confirmed(deviation).isEmpty()
                 && registers.enter(CONFIRMED, marked(deviation), write(by, "number", String.valueOf(number)));
     }
 
-    /** Grounds that were given before places had marks stay where they were, for all that share the place. */
+    /** Returns the key for reasons. Those that predate fingerprints keep their shared legacy key. */
     private String key(Place deviation) {
         String shared = shared(deviation);
         return registers.find(GROUNDS, shared + " 0").isPresent() ? shared : marked(deviation);
     }
 
-    /** Where what was confirmed before places had marks stands, which holds for all that share the place. */
+    /** Returns the pre-fingerprint key, which applies to all findings with the same entry, element and code. */
     private String shared(Place deviation) {
         return key(deviation, deviation.element() + "\n" + deviation.code());
     }

@@ -15,7 +15,7 @@ import org.chancery.engine.form.FormInput;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.ledger.PersonKeys;
 
-/** Finds the case that a repeated filing opened before, so that it acts once, and sees that it is the same filing. */
+/** Makes submissions idempotent: finds the case from an earlier attempt and verifies that the data matches. */
 final class FiledBefore {
 
     private final Transactions transactions;
@@ -31,9 +31,9 @@ final class FiledBefore {
     }
 
     /**
-     * The case's number; empty if there is none.
+     * Returns the existing case's number, if any.
      *
-     * @throws AlreadyDone if the caller's key was used for something else
+     * @throws AlreadyDone if the idempotency key was used for different data
      */
     Optional<String> number(OnceOnly once, Map<String, Object> entered) {
         Optional<CaseFile> filed =
@@ -44,13 +44,13 @@ final class FiledBefore {
         return filed.map(CaseFile::number);
     }
 
-    /** Of a filing that tells of somebody who was erased, nobody can say any more what it was: it is taken for the same. */
+    /** Compares the content hashes. If a data subject was erased, that is impossible and a match is assumed. */
     private boolean isSame(CaseFile file, OnceOnly once, Map<String, Object> entered) {
         Set<String> persons;
         try {
             persons = persons(file, entered);
         } catch (InvalidInput other) {
-            return false; // what was filed was valid
+            return false; // the original submission was valid
         }
         if (persons.stream().anyMatch(keys::erased)) {
             return true;

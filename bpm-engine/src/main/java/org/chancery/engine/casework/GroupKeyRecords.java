@@ -15,12 +15,14 @@ import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Has the ledger tell of each renewal of the group's key, once. It is renewed while no voter runs, so the record follows
- * when this node writes for the first time after it: transition {@code group-key-renewed} with the name of the {@code
- * generation} that seals from now on, which is not secret. Whoever runs the node did it, by a command to which nobody signs
- * in: {@code by} says {@code operator}, {@code reason} whether it was {@code routine} or {@code lost}, and {@code voters}
- * whose own keys were. The first generation is as old as the log, and not told. A voter that had no key of its own any
- * more and got another one is told too, as {@code voter-key-renewed}.
+ * Records each rotation of the group key in the ledger, once. The key is rotated while all voters are stopped, so the
+ * record is written when this node next becomes writable. The first generation is as old as the log and is not
+ * recorded.
+ *
+ * <p>The {@code group-key-renewed} transition contains the new {@code generation}, whose name is not secret. {@code by}
+ * is {@code operator}, because the command needs no sign-in. {@code reason} is {@code routine} or {@code lost}, and
+ * {@code voters} lists those whose keys were lost. A voter whose missing key was replaced is recorded as
+ * {@code voter-key-renewed}.
  */
 final class GroupKeyRecords implements Runnable {
 

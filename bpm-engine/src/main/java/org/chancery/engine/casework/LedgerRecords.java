@@ -19,8 +19,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SideLedgers;
 
 /**
- * What the main ledger tells of those beside it: that there is one ({@link SideLedgers#ADDED}), and once a minute how far
- * each has come since ({@link Anchor}). Both concern no case.
+ * Records side ledgers in the main ledger: their creation ({@link SideLedgers#ADDED}) and, once a minute, their
+ * progress ({@link Anchor}). Neither record belongs to a case.
  */
 final class LedgerRecords implements Ledgers, Runnable {
 
@@ -66,7 +66,7 @@ final class LedgerRecords implements Ledgers, Runnable {
         }
     }
 
-    /** One after the other: each record has room for one anchor, however many ledgers there are. */
+    /** Writes one record per due anchor, so record size is independent of the number of ledgers. */
     @Override
     public void run() {
         Instant now = clock.instant();

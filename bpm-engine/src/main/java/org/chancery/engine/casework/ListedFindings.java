@@ -18,9 +18,8 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Wording;
 
 /**
- * What witnesses list, in words. A list says what is wrong in one English line; that line is looked for among what a
- * judge of this node found, which knows the code and the details behind it. A line that nobody here would say is left
- * as it is.
+ * Describes the findings in witness statements. A statement gives each as one line of English, which is matched against
+ * the local checker's findings to recover the code and details. A line without a local match is left as it is.
  */
 final class ListedFindings {
 
@@ -30,7 +29,7 @@ final class ListedFindings {
     private final Ledger ledger;
     private final Function<String, Optional<CaseJudgement>> opinion;
 
-    /** @param opinion what a judge has to say of a case, by its pseudonym */
+    /** @param opinion looks up the conformance result for a case pseudonym */
     ListedFindings(Ledger ledger, Function<String, Optional<CaseJudgement>> opinion) {
         this.ledger = ledger;
         this.opinion = opinion;
@@ -55,7 +54,7 @@ final class ListedFindings {
         return opinion.apply(caseName).flatMap(judged -> told(judged, judged.deviations(), meant));
     }
 
-    /** Such a line does not say which case it is about; its entry does. */
+    /** Looks up the case from the ledger entry, because an unchecked finding does not identify it. */
     private Optional<Told> notJudged(Judgement.NotJudged one) {
         return casesAt(one.leaf()).stream()
                 .flatMap(name -> opinion.apply(name).stream())

@@ -12,12 +12,12 @@ import org.chancery.engine.organisation.StaffTable;
 import org.chancery.engine.task.DutySession;
 
 /**
- * A record names the second person of an act by their key in the case. Whoever may read the trail is told who of the
- * staff that is, as they are told who acted: in the detail {@code personId}.
+ * Resolves the per-case key by which a record identifies the second person in an action. Readers of the audit trail
+ * already see the actor, and get this staff member's id in the detail {@code personId}.
  */
 final class NamedStaff {
 
-    /** Type of transition to the member that holds the key. */
+    /** The JSON member that holds the key, by transition type. */
     private static final Map<String, String> NAMING = Map.of("assigned", "to", "delegated", "to", "stood-in", "for");
 
     private NamedStaff() {}

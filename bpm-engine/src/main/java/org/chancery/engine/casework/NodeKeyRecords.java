@@ -9,8 +9,8 @@ import org.chancery.ledger.NodeKey;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Has the ledger name the key with which this node signs its records, once: transition {@code node-key} with the {@code
- * node} and its {@code key}. Whoever finds another key under a record in this node's name can hold it against that.
+ * Records this node's record signing key in the ledger once, as a {@code node-key} transition with the {@code node} and
+ * its {@code key}. Verifiers can then detect records signed in this node's name with another key.
  */
 final class NodeKeyRecords implements Runnable {
 

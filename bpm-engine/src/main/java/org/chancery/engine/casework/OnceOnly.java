@@ -13,10 +13,10 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.hash.Sha256;
 
 /**
- * By what a repeated filing is known, and that it is the same one. The caller's key is kept as a hash, so that neither
- * the database nor the ledger holds one that could be replayed. What was filed is kept as HMAC-SHA-256 under that very
- * key and the keys of all persons of whom it tells: a caller may choose a key that can be guessed, and once one of these
- * persons is erased, nobody can try values any more.
+ * Identifies a retried submission and verifies that its content is the same. The caller's key is stored only as a hash,
+ * so it cannot be replayed from the database or ledger. The content is stored as an HMAC-SHA-256 under that key and the
+ * keys of all its data subjects. Even if the caller's key is guessable, values cannot be brute-forced once one subject
+ * is erased.
  */
 public final class OnceOnly {
 
@@ -44,12 +44,12 @@ public final class OnceOnly {
         }
     }
 
-    /** SHA-256 of the applicant and the caller's key, hexadecimal. */
+    /** Returns the hexadecimal SHA-256 of the applicant and the caller's key. */
     String key() {
         return hex(Sha256.of(secret));
     }
 
-    /** The {@link #key()} of whatever this applicant files under the given one. */
+    /** Returns the {@link #key()} for any submission by this applicant with the given key. */
     public static String key(Actor actor, String given) {
         return hex(Sha256.of(secret(actor, given)));
     }
@@ -59,9 +59,9 @@ public final class OnceOnly {
     }
 
     /**
-     * HMAC-SHA-256 of service and form, hexadecimal.
+     * Returns the hexadecimal HMAC-SHA-256 of the service and form.
      *
-     * @param persons the key of each person of whom the form tells, by id
+     * @param persons the keys of the form's data subjects, by person id
      */
     String content(SortedMap<String, byte[]> persons) {
         byte[] chained = secret;

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.image.RowImage;
 
-/** Rows of a few tables as records left them, put together from what each record did to them. */
+/** The rows of selected tables, rebuilt by applying the row images of records. */
 final class PastRows {
 
     private final Map<String, Map<List<Object>, Row>> tables = new HashMap<>();
 
-    /** Values by column; numbers are whole or decimal, times microseconds since 1970. */
+    /** Values by column. Numbers are integers or decimals; timestamps are microseconds since 1970. */
     record Row(Map<String, Object> values) {
 
         String text(String column) {
@@ -29,18 +29,18 @@ final class PastRows {
             return Boolean.TRUE.equals(values.get(column)) || number(column) != 0;
         }
 
-        /** 0 if there is none. */
+        /** Returns the column as a long, or 0 if it is absent. */
         long number(String column) {
             return values.get(column) instanceof Long number ? number : 0;
         }
     }
 
-    /** @param wanted tables that are kept */
+    /** @param wanted the tables to track */
     PastRows(Set<String> wanted) {
         wanted.forEach(table -> tables.put(table, new LinkedHashMap<>()));
     }
 
-    /** What one statement did, in the order of the ledger. */
+    /** Applies a row image. Images must be applied in ledger order. */
     void apply(RowImage image) {
         Map<List<Object>, Row> rows = tables.get(image.table().name());
         if (rows == null) {
@@ -61,7 +61,7 @@ final class PastRows {
         }
     }
 
-    /** The rows of a table with this text in a column. */
+    /** Returns the table's rows in which the column equals the text. */
     Stream<Row> of(String table, String column, String text) {
         return tables.get(table).values().stream()
                 .filter(row -> row.text(column).equals(text));

@@ -20,9 +20,9 @@ import org.chancery.engine.casefile.FieldTable;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The ground of a deviation stands in the ledger in clear, for ever. No program knows every name; this one refuses what
- * it can know: whatever personal was entered in the case, its title, and numbers as long as those of cases, telephones
- * and identity documents.
+ * Validates reasons, which are stored permanently in the ledger as plaintext. It cannot detect every name, so it
+ * rejects what it can recognise: the case's personal values, its title, and numbers as long as case, telephone or
+ * identity numbers.
  */
 public final class PublicGround {
 
@@ -31,7 +31,7 @@ public final class PublicGround {
     private static final Pattern CITATION =
             Pattern.compile("(?<!\\d)(19|20)\\d\\d(-\\d\\d-\\d\\d|[〕\\])/] ?\\d{1,4})(?![ -]?\\d)");
     private static final Pattern BETWEEN = Pattern.compile("[\\p{Z}\\p{P}\\p{S}]");
-    /** A shorter value, such as a share of 5, stands in many a text by chance. */
+    /** Shorter values, such as a share of 5, occur in many texts by chance. */
     private static final int SHORTEST_VALUE = 2;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +42,7 @@ public final class PublicGround {
         this.keys = keys;
     }
 
-    /** The ground as it is recorded. */
+    /** Validates a reason against a case and returns the text to record. */
     String of(Connection connection, CaseFile file, String entered) {
         String ground = inForm(entered);
         String told = plain(ground);
@@ -60,17 +60,17 @@ public final class PublicGround {
         return ground;
     }
 
-    /** A ground as it is recorded, as far as it can be judged without a case. */
+    /** Runs the checks that need no case and returns the text to record. */
     public static String inForm(String entered) {
         return inForm(entered, UnaryOperator.identity());
     }
 
-    /** The same of an enactment's, in which laws are cited by year and number, or by their date. */
+    /** Validates a release reason, which may cite laws by year and number or by date. */
     static String ofLaw(String entered) {
         return inForm(entered, ground -> CITATION.matcher(ground).replaceAll("law"));
     }
 
-    /** @param searched leaves what must hold no long number */
+    /** @param searched removes the parts that may contain long numbers */
     private static String inForm(String entered, UnaryOperator<String> searched) {
         String ground = entered.strip();
         int length = ground.codePointCount(0, ground.length());
@@ -85,22 +85,22 @@ public final class PublicGround {
         return ground;
     }
 
-    /** Full-width digits and letters, as input methods give them, are read as the plain ones. */
+    /** Converts full-width digits and letters, as produced by input methods, to their plain forms. */
     private static String compatible(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC);
     }
 
-    /** Neither a blank nor a point in the middle of a name makes it another one. */
+    /** Normalises text so that spaces or punctuation inside a name do not prevent a match. */
     private static String plain(String text) {
         return BETWEEN.matcher(compatible(text).toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
-    /** Two Chinese characters are a name; two digits are a share. */
+    /** Requires a letter: two Chinese characters can be a name, but two digits are only a share. */
     private static boolean isTelling(String value) {
         return value.length() >= SHORTEST_VALUE && value.codePoints().anyMatch(Character::isLetter);
     }
 
-    /** A list of persons is kept as JSON: each text in it. */
+    /** Returns the value and, for a JSON list of persons, each string in it. */
     private static List<String> texts(String value) {
         List<String> texts = new ArrayList<>(List.of(value));
         json(value).ifPresent(list -> list.forEach(entry -> entry.forEach(one -> texts.add(one.asText()))));

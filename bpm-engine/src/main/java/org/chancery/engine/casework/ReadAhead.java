@@ -10,18 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads what people would otherwise wait for: from a node's start on and every few seconds, whether it leads or not. It
- * has a thread of its own, since the first reading may take longer than {@link Rounds} can wait.
+ * Prefetches data that users would otherwise wait for, at start-up and every few seconds on every node. It has its own
+ * thread, because the first run could delay the {@link Rounds} too long.
  */
 public final class ReadAhead implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
     private static final long BETWEEN_SECONDS = 5;
 
-    /** Writes nothing. What it fails to read is read by whoever needs it, and they are told why. */
+    /** A read-only task. Data that it fails to load is loaded on demand, and that caller gets any error. */
     @FunctionalInterface
     interface Reading {
-        /** @param wanted to be asked between its steps: its thread is never interrupted */
+        /** @param wanted must be polled between steps, because the thread is never interrupted */
         void read(BooleanSupplier wanted);
     }
 
@@ -33,7 +33,7 @@ public final class ReadAhead implements AutoCloseable {
         readings.add(reading);
     }
 
-    /** Returns at once. */
+    /** Starts prefetching and returns immediately. */
     public void begin() {
         thread.scheduleWithFixedDelay(() -> readings.forEach(this::read), 0, BETWEEN_SECONDS, TimeUnit.SECONDS);
     }
@@ -41,7 +41,7 @@ public final class ReadAhead implements AutoCloseable {
     private void read(Reading reading) {
         try {
             reading.read(() -> !thread.isShutdown());
-        } catch (RuntimeException e) { // or no further one would follow
+        } catch (RuntimeException e) { // an uncaught exception would cancel later runs
             LOG.debug("Prefetching failed and will be retried", e);
         }
     }

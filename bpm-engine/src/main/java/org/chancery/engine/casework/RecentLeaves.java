@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What was read of the leaves asked for last, bounded by their number and by the length of each: a long one is read
- * again, or a few would hold much of the memory.
+ * An LRU cache of parsed leaves, bounded by count and entry size. Large leaves are not cached, because a few of them
+ * could use much of the heap.
  */
 final class RecentLeaves<T> {
 
     static final int MAX = 5_000;
-    /** Bytes that a leaf was read from. */
+    /** Maximum source size of a cached leaf, in bytes. */
     static final int MAX_LENGTH = 64 * 1024;
 
     private final Map<Long, T> kept = new LinkedHashMap<>(256, 0.75f, true) {
@@ -25,7 +25,7 @@ final class RecentLeaves<T> {
         return Optional.ofNullable(kept.get(leaf));
     }
 
-    /** @param length bytes that it was read from */
+    /** @param length the source size in bytes */
     synchronized void keep(long leaf, T read, long length) {
         if (length <= MAX_LENGTH) {
             kept.put(leaf, read);

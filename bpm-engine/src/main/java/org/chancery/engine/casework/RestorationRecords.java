@@ -17,9 +17,9 @@ import org.chancery.engine.register.RegisterTables;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Transition {@code rows-restored}, of no case: on which {@code node}, in which {@code tables} how many rows, on which
- * {@code ground}, in which {@code role} or {@code by} the {@code operator}. Which rows these were the record commits to as
- * {@code rows}, and the private part holds it: their keys would link records of one case.
+ * Records the {@code rows-restored} transition, which belongs to no case. It contains the {@code node}, the row counts
+ * in {@code tables}, the reason ({@code ground}), and either a {@code role} or {@code by} = {@code operator}. The list
+ * of {@code rows} is committed to and stored in the private part, because row keys could link the records of a case.
  */
 final class RestorationRecords implements Restorations {
 

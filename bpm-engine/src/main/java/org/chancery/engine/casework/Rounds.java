@@ -11,7 +11,7 @@ import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** While this node may write, goes round and sees to what nobody asks for: at each opening, and every few seconds. */
+/** Runs background tasks on the leader: once when it becomes writable, then every few seconds. */
 public final class Rounds implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rounds.class);
@@ -20,7 +20,7 @@ public final class Rounds implements AutoCloseable {
     private final ScheduledExecutorService rounds;
     private volatile boolean open;
 
-    /** @param stops each may be run again at any time */
+    /** @param stops each must be safe to run again at any time */
     Rounds(List<Runnable> stops, Duration interval) {
         this.stops = List.copyOf(stops);
         this.rounds = Executors.newSingleThreadScheduledExecutor(
@@ -28,13 +28,13 @@ public final class Rounds implements AutoCloseable {
         rounds.scheduleWithFixedDelay(this::round, interval.toMillis(), interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** This node may write: whatever was left is taken up at once. */
+    /** Enables the tasks and triggers a run to pick up pending work. */
     public void opened() {
         open = true;
         soon();
     }
 
-    /** There is something that should not wait for the next round. Returns at once. */
+    /** Requests a run without waiting for the next interval. Returns immediately. */
     public void soon() {
         try {
             rounds.execute(this::round);
@@ -52,7 +52,7 @@ public final class Rounds implements AutoCloseable {
         open = false;
     }
 
-    /** One round on this thread, for an engine that is driven by hand and never {@linkplain #opened() opened}. */
+    /** Runs all tasks on this thread, for a manually driven engine that is never {@linkplain #opened() enabled}. */
     void byHand() {
         stops.forEach(Rounds::stop);
     }
@@ -70,7 +70,7 @@ public final class Rounds implements AutoCloseable {
             stop.run();
         } catch (EngineException e) {
             LOG.info("{} will be retried: {}", stop.getClass().getSimpleName(), e.toString());
-        } catch (RuntimeException e) { // or no further round would follow
+        } catch (RuntimeException e) { // an uncaught exception would cancel later runs
             LOG.error("{} failed and will be retried", stop.getClass().getSimpleName(), e);
         }
     }

@@ -34,7 +34,10 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Sealing;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
-/** The face of seals: who may record a deviation is checked here, for every way in; what counts, the judges say. */
+/**
+ * Implements case certification. It authorises the recording of deviations for all entry points; the conformance
+ * checkers decide which records count.
+ */
 final class SealDesk implements Seals {
 
     private static final Set<Role> AUTHORISED = Set.of(Role.AUDITOR, Role.ADMINISTRATOR);
@@ -48,8 +51,8 @@ final class SealDesk implements Seals {
     private final ListedFindings listed;
 
     /**
-     * @param opening opens a leaf's private part
-     * @param opinion what a judge has to say of a case, by its pseudonym
+     * @param opening decrypts a leaf's private part
+     * @param opinion looks up the conformance result for a case pseudonym
      */
     SealDesk(
             Transactions transactions,
@@ -67,14 +70,14 @@ final class SealDesk implements Seals {
         this.listed = new ListedFindings(ledger, opinion);
     }
 
-    /** A case, the name it goes by in public, its entries, and what a judge on this node has to say of it. */
+    /** A case with its pseudonym, ledger entries and this node's conformance result. */
     private record Case(CaseFile file, String pseudonym, List<Long> leaves, Optional<CaseJudgement> judged) {
 
         long lastLeaf() {
             return leaves.isEmpty() ? -1 : leaves.getLast();
         }
 
-        /** After a start, judges read the whole log anew. */
+        /** Returns whether the checker has reached the last entry. Checkers reread the log after a start. */
         boolean read() {
             return judged.filter(judgement -> judgement.lastLeaf() >= lastLeaf())
                     .isPresent();
@@ -112,7 +115,7 @@ final class SealDesk implements Seals {
         }));
     }
 
-    /** What was found, here or by a witness, counts more than what others signed. */
+    /** Derives the state. Findings by this node or a witness take precedence over signatures. */
     private static State state(Case one, Sealing sealing, List<Remark> remarks) {
         if (sealing.isDisputed()
                 || remarks.stream()
@@ -158,7 +161,7 @@ final class SealDesk implements Seals {
                                 List.of(new InvalidInput.Problem("ground", "deviation.ground-given", Map.of())));
                     }
                     if (!register.give(deviation, given.size(), person(actor, role), kept)) {
-                        throw new NotCurrent(null); // somebody gave another one at this moment
+                        throw new NotCurrent(null); // another reason was added concurrently
                     }
                     new CaseTransitions(at, one.file().rootId()).deviationProposed(deviation, role, kept);
                     return one;
@@ -229,7 +232,7 @@ final class SealDesk implements Seals {
         return found;
     }
 
-    /** Who is both acts as an auditor. */
+    /** Returns the authorised role. A user with both roles acts as an auditor. */
     private static Role role(Actor actor) {
         return AUTHORISED.stream()
                 .filter(actor::is)
@@ -254,7 +257,7 @@ final class SealDesk implements Seals {
                 }));
     }
 
-    /** A case that this person may not know of is answered like one that does not exist. */
+    /** Applies a function to a visible case. A case hidden from the user is reported as not found. */
     private <T> T seen(Connection connection, Actor actor, String number, BiFunction<Connection, Case, T> answer) {
         CaseTable cases = new CaseTable(connection);
         CaseFile file = cases.byNumber(number)

@@ -10,7 +10,7 @@ import org.chancery.engine.Seals.Remark;
 import org.chancery.engine.conformance.CaseJudgement;
 import org.chancery.engine.conformance.Finding;
 
-/** What a judge found in a case, with the persons behind its records, whom only the office's registers name. */
+/** Combines a checker's findings for a case with the user identities that only the office's registers hold. */
 final class SealRemarks {
 
     private final CaseJudgement judgement;
@@ -45,7 +45,7 @@ final class SealRemarks {
                 deviation ? confirmation(found, place) : Optional.empty());
     }
 
-    /** A ground counts once the judge has read the entry that gives it. */
+    /** Returns the proposal once the checker has read its ledger entry. */
     private Optional<Proposal> proposal(Finding deviation, DeviationRegister.Given given) {
         return judgement.findings().stream()
                 .filter(told -> told.kind() == Finding.Kind.PROPOSED && deviation.isToldBy(told))

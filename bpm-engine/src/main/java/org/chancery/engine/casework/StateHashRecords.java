@@ -11,8 +11,8 @@ import org.chancery.engine.register.RegisterTables;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * Has the ledger tell, once for each, of the states of which nodes keep snapshots: transition {@link StateHash#RECORDED}, of
- * no case. The hashes of single tables it does not tell: where a table has few rows, these could be guessed.
+ * Records each snapshot's state hash in the ledger once, as a {@link StateHash#RECORDED} transition without a case.
+ * Per-table hashes are omitted, because the rows of a small table could be guessed from them.
  */
 final class StateHashRecords implements Runnable {
 
@@ -22,7 +22,7 @@ final class StateHashRecords implements Runnable {
     private final Supplier<Optional<StateHash>> reached;
     private long told;
 
-    /** @param reached the last such state of this node */
+    /** @param reached supplies the state hash of this node's latest snapshot */
     StateHashRecords(Transactions transactions, Supplier<Optional<StateHash>> reached) {
         this.transactions = transactions;
         this.reached = reached;

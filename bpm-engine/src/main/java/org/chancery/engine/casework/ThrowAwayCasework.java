@@ -14,7 +14,7 @@ import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 
-/** The same casework as a node's, over an engine that is thrown away: one shard, and nothing runs by itself. */
+/** Assembles a node's usual services for a sandbox engine, with one shard and no background threads. */
 final class ThrowAwayCasework implements Above {
 
     private final OwnShard shard;
@@ -34,7 +34,7 @@ final class ThrowAwayCasework implements Above {
     public Above.Faces open(
             ProcessEngineConfigurationImpl engine, Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening) {
         Casework.Faces faces = casework.open(engine, ledger, opening, name -> Optional.empty(), Optional::empty);
-        faces.rounds().close(); // their threads; rounds are made by hand
+        faces.rounds().close(); // stop the threads; background tasks are run manually
         faces.readAhead().close();
         shard.copies()
                 .add(new ShardCopy(

@@ -7,7 +7,7 @@ import org.chancery.engine.replay.EngineCaches;
 import org.chancery.engine.replay.Keeper;
 import org.operaton.bpm.engine.impl.jobexecutor.JobExecutor;
 
-/** Jobs run, and rounds are made, only while the gate is open. */
+/** Runs jobs and background tasks only while the commit gate is open. */
 public record WhileOpen(
         EngineCaches caches, Deploying deploying, Rounds rounds, Optional<JobExecutor> jobs, Duration jobPolling)
         implements Keeper.Dependants {

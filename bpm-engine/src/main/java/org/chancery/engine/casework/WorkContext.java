@@ -27,7 +27,7 @@ import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
-/** A case as a piece of work sees it, within the transaction that runs. */
+/** A service task handler's view of its case within the current transaction. */
 final class WorkContext implements Work.Context {
 
     private final DelegateExecution execution;

@@ -19,7 +19,7 @@ import org.operaton.bpm.engine.impl.context.Context;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a model call a piece of work as {@code ${name}}, from a service task or an execution listener. */
+/** Lets a model call a handler as {@code ${name}} from a service task or an execution listener. */
 final class WorkDelegate implements JavaDelegate, ExecutionListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(WorkDelegate.class);
@@ -30,7 +30,7 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
     private final Clock clock;
     private final Optional<Counting> counting;
 
-    /** @param work finds it, where it depends on who calls */
+    /** @param work resolves the handler, which may depend on the calling execution */
     WorkDelegate(
             Function<DelegateExecution, Work> work,
             PersonKeys keys,
@@ -44,7 +44,7 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
         this.counting = counting;
     }
 
-    /** @throws NeutralFailure if the work fails: what it says of it may quote personal values, which go nowhere */
+    /** @throws NeutralFailure if the handler fails; its message is dropped because it may contain personal data */
     @Override
     public void execute(DelegateExecution execution) {
         try {
@@ -61,8 +61,8 @@ final class WorkDelegate implements JavaDelegate, ExecutionListener {
     }
 
     /**
-     * Told as a conflict, it costs a job none of its attempts, and the engine asks nothing more of a transaction that
-     * PostgreSQL has given up because another one entered the same key.
+     * Returns whether to report the error as an optimistic locking conflict. That uses none of a job's retries, and
+     * stops the engine from using a transaction that PostgreSQL aborted because of a duplicate key.
      */
     private static boolean isTriedAgain(EngineException refusal) {
         return DatabaseAway.reason(refusal).isEmpty()

@@ -1,2 +1,2 @@
-/** Cases from application to answer: start, rights, what is shown, the work that models call. */
+/** The case life cycle from application to decision: start, permissions, views and service task handlers. */
 package org.chancery.engine.casework;

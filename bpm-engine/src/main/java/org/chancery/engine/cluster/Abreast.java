@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a node that stands by come abreast of the leader, for somebody who has seen a newer state elsewhere. A leader tells
- * how many leaves there are only once its gate is open: before, it may not know of all that its predecessor answered. And
- * only if a majority confirms it: its successor may have answered more.
+ * Lets a standby catch up with the leader, for a client that has seen newer state elsewhere. The leader reports its
+ * ledger size only once its gate is open; before that it may lack its predecessor's commits. A majority must also
+ * confirm its leadership, because a successor may have committed more.
  */
 public final class Abreast {
 
@@ -23,7 +23,7 @@ public final class Abreast {
     private static final String TOPIC = "head";
     private static final long LOOK_AGAIN_MILLIS = 50;
 
-    /** For one answer: who died a moment ago is still taken for the leader. */
+    /** Timeout per request. A node that has just crashed is still considered the leader. */
     private static final long ANSWER_MILLIS = 1_000;
 
     private final Members members;
@@ -31,15 +31,15 @@ public final class Abreast {
     private final LongSupplier size;
     private final Waiting replay;
 
-    /** Waits until this node's state holds so many leaves, or the time is over; tells whether it does. */
+    /** Waits until this node has applied the given number of leaves; returns false on timeout. */
     @FunctionalInterface
     public interface Waiting {
         boolean await(long size, long millis) throws InterruptedException;
     }
 
     /**
-     * @param open whether this node may write at present
-     * @param size how many leaves its log has
+     * @param open whether this node can currently write
+     * @param size the number of leaves in its log
      */
     public Abreast(Members members, BooleanSupplier open, LongSupplier size, Waiting replay) {
         this.members = members;
@@ -55,7 +55,7 @@ public final class Abreast {
                         : new byte[0]);
     }
 
-    /** Waits until this node shows what was committed when this was called, or the patience ends; tells whether it does. */
+    /** Waits until this node has applied everything committed before the call; returns false on timeout. */
     public boolean await(Duration patience) {
         long end = System.nanoTime() + patience.toNanos();
         try {
@@ -80,7 +80,7 @@ public final class Abreast {
         return TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
     }
 
-    /** Empty as long as nobody leads who knows. */
+    /** Returns the leader's ledger size; empty while there is no confirmed leader. */
     private OptionalLong committed(long millis) {
         Optional<String> leader = members.leader();
         if (leader.isEmpty()) {

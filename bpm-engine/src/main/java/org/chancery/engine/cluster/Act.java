@@ -19,23 +19,31 @@ import org.chancery.engine.shard.Registry;
 import org.chancery.ledger.NodeOrder;
 import org.chancery.ledger.Voucher;
 
-/** What changes something, as one node hands it to another. */
+/** A state-changing command that one node can forward to another. */
 sealed interface Act {
 
-    /** Does it. @return what only the node that does it can tell; empty if there is nothing */
+    /**
+     * Executes the command.
+     *
+     * @return the result known only to the executing node; empty if there is none
+     */
     String on(Desks desks);
 
-    /** The same answer, if a record of this id says that it was done before. */
+    /** Returns the original result of a command whose record already exists under this id. */
     default String done(Desks desks, UUID id) {
         return "";
     }
 
-    /** Whether who asked for it goes on to read what it changed at their own node. */
+    /** Returns whether the caller needs to read the command's changes on its own node afterwards. */
     default boolean needsOwnState() {
         return true;
     }
 
-    /** Any of the workplace, the workbench or the control room. @param with its arguments */
+    /**
+     * A call to a back-office, workbench or city service.
+     *
+     * @param with the method arguments
+     */
     record Call(String face, String method, List<JsonNode> with) implements Act {
         @Override
         public String on(Desks desks) {
@@ -48,7 +56,7 @@ sealed interface Act {
         }
     }
 
-    /** Repeated with its key, it answers with the first one's case. */
+    /** Starts a case. A retry with the same key returns the original case. */
     record Start(Actor actor, String service, Map<String, Object> form, String idempotencyKey) implements Act {
         @Override
         public String on(Desks desks) {
@@ -91,7 +99,7 @@ sealed interface Act {
             return told(desks.models().deploy(actor, name, resources).stream());
         }
 
-        /** Deployed again, these files would take the place of what somebody else has put in force since. */
+        /** Looks up the versions without redeploying, which could replace another user's later deployment. */
         @Override
         public String done(Desks desks, UUID id) {
             Set<String> keys = new HashSet<>();
@@ -129,7 +137,7 @@ sealed interface Act {
         }
     }
 
-    /** An erasure is named by the record of its request. */
+    /** Requests an erasure, which is identified by the id of this command's record. */
     record RequestErasure(Actor actor, String caseNumber, String personId, Erasures.Ground ground, boolean despiteHolds)
             implements Act {
         @Override
@@ -151,7 +159,7 @@ sealed interface Act {
         }
     }
 
-    /** The rows are another node's, which restores them once this is recorded. */
+    /** Records a restoration of another node's rows. That node restores them once the record is committed. */
     record Restore(Actor actor, Restoration what) implements Act {
         @Override
         public String on(Desks desks) {
@@ -168,7 +176,7 @@ sealed interface Act {
         }
     }
 
-    /** One that there is already stays as it is, so it may be repeated. */
+    /** Adds a side ledger. Idempotent. */
     record AddLedger(Actor actor, String name) implements Act {
         @Override
         public String on(Desks desks) {
@@ -185,7 +193,7 @@ sealed interface Act {
         }
     }
 
-    /** It makes a record only if it succeeds. */
+    /** Reserves a register key. A record is written only on success. */
     record Reserve(Registry.Holder holder, String register, String key, String value) implements Act {
         @Override
         public String on(Desks desks) {
@@ -203,7 +211,7 @@ sealed interface Act {
         }
     }
 
-    /** Repeated with its ticket, it answers with the same number. */
+    /** Issues a counter's next number. A retry with the same ticket returns the same number. */
     record Draw(Registry.Holder holder, String counter, String ticket) implements Act {
         @Override
         public String on(Desks desks) {
@@ -221,7 +229,7 @@ sealed interface Act {
         }
     }
 
-    /** What is left of one that was confirmed, the leader carries out by itself. */
+    /** Confirms an erasure. The leader finishes any remaining steps automatically. */
     record ConfirmErasure(Actor actor, String erasureId) implements Act {
         @Override
         public String on(Desks desks) {
@@ -230,7 +238,7 @@ sealed interface Act {
         }
     }
 
-    /** Named by the voucher, which nobody can make twice. */
+    /** Proposes a membership change, which is identified by its unique signed approval. */
     record ProposeNodes(Actor actor, NodeOrder order, Voucher voucher) implements Act {
         @Override
         public String on(Desks desks) {

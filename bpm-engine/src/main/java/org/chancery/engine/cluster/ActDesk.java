@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The leading node's side: does an act once, whoever asks how often. While the gate is open every earlier outcome is
- * settled, so a record of the act's id is there or will never be.
+ * Executes each command exactly once on the leader, however often it is sent. While the gate is open all earlier
+ * outcomes are settled, so a record with the command's id either exists or never will.
  */
 final class ActDesk {
 
@@ -30,7 +30,7 @@ final class ActDesk {
     private final BooleanSupplier open;
     private final Map<UUID, CompletableFuture<String>> underWay = new ConcurrentHashMap<>();
 
-    /** @param open whether this node may write at present */
+    /** @param open whether this node can currently write */
     ActDesk(Desks desks, Ledger ledger, BooleanSupplier open) {
         this.desks = desks;
         this.ledger = ledger;
@@ -38,8 +38,8 @@ final class ActDesk {
     }
 
     /**
-     * @param fresh whether nobody can have asked for it before; an act that another node sends may come late, and twice
-     * @throws EngineException.NotCurrent if this node does not lead, or not yet; nothing was done by this call
+     * @param fresh true if the command cannot have been sent before; forwarded commands may arrive late or twice
+     * @throws EngineException.NotCurrent if this node is not yet or no longer the leader; this call changed nothing
      */
     String perform(Wire.Errand errand, boolean fresh) {
         CompletableFuture<String> mine = new CompletableFuture<>();
@@ -75,12 +75,15 @@ final class ActDesk {
         return isFull() ? new EngineException.DiskFull(null) : new EngineException.NotCurrent(null);
     }
 
-    /** Whether this node's disk has no room for what is new. */
+    /** Returns whether this node's disk is too full to accept writes. */
     boolean isFull() {
         return ledger.disk().isLow();
     }
 
-    /** A node that is stopping fails anywhere, and one whose database went away may have done the act before. */
+    /**
+     * Chooses the error to report. A stopping node can fail at any point, and a node that lost its database may already
+     * have executed the command.
+     */
     private RuntimeException told(Wire.Errand errand, RuntimeException failure) {
         EngineException unknown = new EngineException.UnknownOutcome(errand.id(), failure);
         try {
@@ -102,7 +105,7 @@ final class ActDesk {
         return ledger.find(errand.id()).isPresent();
     }
 
-    /** Of an act, as far as this node can tell. */
+    /** Returns a command's record, if this node can find it. */
     Optional<Committed> record(UUID id) {
         try {
             return ledger.find(id);
@@ -111,17 +114,20 @@ final class ActDesk {
         }
     }
 
-    /** An act without a record has asked no quorum: the rows that it saw may be those of a leader that was cut off. */
+    /**
+     * Checks for stale reads. A command without a record involved no quorum, so it may have run on a partitioned
+     * leader.
+     */
     private boolean isPresent(Wire.Errand errand) {
         return isRecorded(errand) || ledger.members().map(Members::confirmsLead).orElse(true);
     }
 
-    /** The gate stays open for a moment after the voter has stopped. */
+    /** Also checks the term, because the gate stays open briefly after the voter stops. */
     private boolean leads() {
         return open.getAsBoolean() && ledger.writableTerm().isPresent();
     }
 
-    /** The act has taken place: if this node cannot say so any more, the next leader will. */
+    /** Returns the ledger size after a command. On failure the outcome is unknown until the next leader reports it. */
     private long sizeAfter(Wire.Errand done) {
         try {
             return ledger.head().size();
@@ -130,7 +136,7 @@ final class ActDesk {
         }
     }
 
-    /** Whoever lost the first answer waits for it: two transactions under one id would be taken for one. */
+    /** Makes a retry wait for the running attempt; two transactions with one id would be treated as one. */
     private static String joined(CompletableFuture<String> first) {
         try {
             return first.join();
@@ -139,15 +145,15 @@ final class ActDesk {
         }
     }
 
-    /** The newest term of which this node has a record; a leader begins each of its terms with one. */
+    /** Returns the term of this node's latest record. A leader starts each term with a record. */
     long newestTerm() {
         long size = ledger.head().size();
         return size == 0 ? 0 : ledger.leaf(size - 1).term();
     }
 
     /**
-     * For another node: its act, and what became of it. An act that was sent in an earlier term is refused: it may have
-     * been on its way for minutes, and whoever sent it may have been told since that it did not take place.
+     * Executes a forwarded command and encodes the outcome. A command from an earlier term is rejected: it may have
+     * been delayed for minutes, and its sender may since have learnt that it was not executed.
      */
     byte[] answer(byte[] question) {
         try {

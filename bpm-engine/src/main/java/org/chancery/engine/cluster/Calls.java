@@ -22,7 +22,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Workbench;
 import org.chancery.engine.Workplace;
 
-/** Calls of the {@link Workplace} and the {@link Workbench} that {@linkplain Changes change something}, as acts and back again. */
+/**
+ * Converts calls to the {@linkplain Changes command methods} in {@link Workplace} and {@link Workbench} into commands
+ * and back.
+ */
 final class Calls {
 
     private static final ObjectMapper JSON = new ObjectMapper()
@@ -32,11 +35,11 @@ final class Calls {
 
     private Calls() {}
 
-    /** A face that reads at {@code own}, and hands what changes something to {@code leader}. */
+    /** Returns a proxy that serves reads locally and forwards commands to the leader. */
     static <T> T toLeader(Class<T> face, T own, Function<Act, String> leader) {
         return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (proxy, method, args) -> {
             if (method.isDefault() && !method.isAnnotationPresent(Changes.class)) {
-                return InvocationHandler.invokeDefault(proxy, method, args); // so that its acts reach the leader too
+                return InvocationHandler.invokeDefault(proxy, method, args); // so that the commands it calls are forwarded too
             }
             if (!method.isAnnotationPresent(Changes.class)) {
                 return invoke(method, own, args);
@@ -47,7 +50,11 @@ final class Calls {
         }));
     }
 
-    /** Does a call at this node. @param groups records whose components are faces */
+    /**
+     * Executes a call on this node.
+     *
+     * @param groups records whose components are services
+     */
     static String make(Act.Call call, Record... groups) {
         for (Record group : groups) {
             for (RecordComponent face : group.getClass().getRecordComponents()) {
@@ -79,7 +86,7 @@ final class Calls {
     private static Object read(JsonNode argument, Type type) {
         try {
             return JSON.treeToValue(argument, JSON.constructType(type));
-        } catch (JsonProcessingException e) { // its message quotes the argument, which may be personal
+        } catch (JsonProcessingException e) { // omit the cause: its message quotes the argument, which may be personal data
             throw new IllegalArgumentException("a forwarded argument is not a valid " + type.getTypeName());
         }
     }

@@ -22,15 +22,15 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.Receipt;
 
-/** The faces of an engine of which there are several: what is read comes from this node, what changes goes to the leader. */
+/** Wraps an engine's services for a cluster: reads are served locally and commands go to the leader. */
 public final class Clustered {
 
     private Clustered() {}
 
     /**
-     * Joins a node's own faces to those of the other members, whose acts it does from now on while it leads.
+     * Wraps the local services and registers this node to execute forwarded commands while it is the leader.
      *
-     * @param open whether this node may write at present
+     * @param open whether this node can currently write
      */
     public static Desks join(Desks own, Ledger ledger, Members members, BooleanSupplier open, Replay replay) {
         ActDesk desk = new ActDesk(own, ledger, open);
@@ -52,13 +52,13 @@ public final class Clustered {
                 own.orders());
     }
 
-    /** How this node's state follows the ledger. */
+    /** The progress of applying the ledger to this node's state. */
     public interface Replay {
 
-        /** Whether it has stopped for good. */
+        /** Returns whether replay has stopped permanently. */
         boolean hasDiverged();
 
-        /** Waits until the state holds so many leaves, or a while; tells whether it does. */
+        /** Waits until the given number of leaves is applied; returns false on timeout. */
         boolean await(long size);
     }
 

@@ -15,9 +15,9 @@ import org.chancery.engine.membership.NodeDesk;
 import org.chancery.engine.shard.Registry;
 
 /**
- * The faces of one node's own engine.
+ * The services of one node's engine.
  *
- * @param orders where orders about nodes are decided; on nodes of a cluster
+ * @param orders decides membership changes; present only on cluster nodes
  */
 public record Desks(
         Models models,
@@ -34,7 +34,7 @@ public record Desks(
         Registry registry,
         Optional<NodeDesk> orders) {
 
-    /** @throws IllegalStateException on a node that belongs to no cluster: nobody sends it acts */
+    /** @throws IllegalStateException on a standalone node, which never receives forwarded commands */
     NodeDesk requiredOrders() {
         return orders.orElseThrow(() -> new IllegalStateException("this node belongs to no cluster"));
     }

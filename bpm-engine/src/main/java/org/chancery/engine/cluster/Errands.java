@@ -12,28 +12,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes acts to whoever leads. If that one dies or loses the lead, the next one is asked: by the act's id it knows
- * whether the act took effect. Who waits notices no more than that it took a little longer.
+ * Forwards commands to the leader. If the leader fails or loses leadership, the command is retried on the next leader,
+ * which deduplicates it by id. The caller only notices a delay.
  */
 final class Errands {
 
     private static final Logger LOG = LoggerFactory.getLogger(Errands.class);
 
-    /** What other members are asked under. */
+    /** The messaging topic for forwarded commands. */
     static final String TOPIC = "act";
 
-    /** An election and the opening of another node's gate take about three seconds. */
+    /** Covers a failover: an election and opening the new leader's gate take about three seconds. */
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** A leader that is stopped or cut off does not say so: whoever hears nothing from it looks who leads by now. */
+    /** A stopped or partitioned leader does not respond, so the leader is looked up again after this time. */
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    /** So long an act may take at a leader that goes on leading: it may wait for keys and for its record. */
+    /** Time limit while the leader is unchanged. A command may wait for keys and for its record. */
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
     private static final long LOOK_AGAIN_MILLIS = 50;
 
-    /** What was done at this node is there already, and the gate has told its trace. */
+    /** Marks a local commit, which is already visible and whose trace the gate has logged. */
     private static final long OWN_COMMIT = 0;
 
     private final Members members;
@@ -47,11 +47,11 @@ final class Errands {
     }
 
     /**
-     * Does an act wherever it can be done. What it changed can be read here when this returns.
+     * Executes a command on the leader. Its changes are readable on this node when this returns.
      *
-     * @throws EngineException.UnknownOutcome if it may have taken effect and nobody could tell in time, or this node
-     *     cannot show it: who looked for it here would find nothing, and do it again
-     * @throws EngineException any other refusal: nothing was changed
+     * @throws EngineException.UnknownOutcome if the outcome could not be determined in time, or the changes are not
+     *     visible on this node, where a caller would miss them and repeat the command
+     * @throws EngineException for any other rejection; nothing was changed
      */
     String perform(Act act) {
         if (act.needsOwnState() && replay.hasDiverged()) {
@@ -123,7 +123,7 @@ final class Errands {
         }
     }
 
-    /** The leader did not answer: what it did before is not known. */
+    /** The leader did not respond, so it may or may not have executed the command. */
     private static final class Unanswered extends RuntimeException {
         private static final long serialVersionUID = 1;
 

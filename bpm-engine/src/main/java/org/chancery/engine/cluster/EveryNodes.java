@@ -11,7 +11,7 @@ import org.chancery.ledger.Members;
 import org.chancery.ledger.NodeOrder;
 import org.chancery.ledger.Voucher;
 
-/** Orders about nodes: this node vouches for whoever is signed in at it, the leader keeps and decides. */
+/** Handles membership changes: this node signs its users' approvals, and the leader stores and decides them. */
 record EveryNodes(NodeDesk own, Members members, Errands errands) implements Nodes {
 
     @Override

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Models from the members that have a database to the judge of one that has none. A question is the size of the asker's
- * ledger (eight bytes, big-endian) and a hash; the answer is the file, or empty if a state of that size has none. Nobody
- * is believed: a file counts by its hash.
+ * Fetches models from members with a database for the conformance checker of a member without one. A request is the
+ * sender's ledger size (eight bytes, big-endian) followed by a hash. The response is the file, or empty if it does not
+ * exist at that size. Peers are not trusted: every file is verified against its hash.
  */
 public final class ModelLine implements Judges.Models {
 
@@ -28,21 +28,21 @@ public final class ModelLine implements Judges.Models {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration AGAIN = Duration.ofMillis(500);
 
-    /** Of a member whose state is behind the asker's ledger. No model is so short. */
+    /** The response of a member whose state lags behind the sender's ledger. No model is this short. */
     private static final byte[] NOT_YET = {0};
 
     private final Members members;
     private final LongSupplier size;
     private final BooleanSupplier stopped;
 
-    /** @param size of this member's ledger */
+    /** @param size the size of this member's ledger */
     public ModelLine(Members members, LongSupplier size, BooleanSupplier stopped) {
         this.members = members;
         this.size = size;
         this.stopped = stopped;
     }
 
-    /** @param held how many leaves the state holds that the models are read from */
+    /** @param held the number of leaves applied to the state that the models are read from */
     public static void answer(Members members, Judges.Models own, LongSupplier held) {
         members.answer(TOPIC, question -> {
             ByteBuffer asked = ByteBuffer.wrap(question);
@@ -52,8 +52,8 @@ public final class ModelLine implements Judges.Models {
     }
 
     /**
-     * Waits until a member knows: a judge that goes on without a model certifies none of its cases before it has read the
-     * whole ledger anew.
+     * Blocks until a member gives a definite response. A checker that continued without the model could not certify its
+     * cases until it had reread the whole ledger.
      */
     @Override
     public Optional<byte[]> byHash(String sha256) {

@@ -4,16 +4,16 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Restoration;
 
-/** Has the ledger tell that rows of a node's database are restored. What was told before is not told again. */
+/** Records in the ledger that rows in a node's database are restored. Idempotent. */
 public interface Restorations {
 
     /**
-     * An administrator orders it.
+     * Records a restoration requested by an administrator.
      *
-     * @throws EngineException.NotPermitted for others; nothing is recorded then
+     * @throws EngineException.NotPermitted for other users; nothing is recorded
      */
     void ordered(Actor administrator, Restoration what);
 
-    /** Whoever runs the node did it by a command, to which nobody signs in. */
+    /** Records a restoration that the node's operator ran from the command line, without signing in. */
     void byOperator(Restoration what);
 }

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the states of a cluster's nodes against each other. Each node that stands by sends the hashes of its last states
- * to the leader, which answers with its own; both look for the newest size that they share. So the leader knows of all, and
- * each of the others whether it agrees with the leader. Thread-safe.
+ * Compares state hashes across a cluster. Each standby sends its recent hashes to the leader, which responds with its
+ * own, and both compare the largest ledger size they have in common. The leader thus has a result for every node, and
+ * each standby has one for the leader. Thread-safe.
  */
 public final class StateAgreement {
 
@@ -40,12 +40,16 @@ public final class StateAgreement {
     private final Duration interval;
     private long asked;
 
-    /** What one node tells another. @param states its last ones, the newest last */
+    /**
+     * The hashes sent between nodes.
+     *
+     * @param states the sender's recent states, newest last
+     */
     private record Told(String node, List<StateHash> states) {}
 
     /**
-     * @param own hashes of this node's last states, the newest last
-     * @param interval shortest time between two requests to the leader
+     * @param own hashes of this node's recent states, newest last
+     * @param interval minimum time between two requests to the leader
      */
     public StateAgreement(Members members, Supplier<List<StateHash>> own, InstantSource clock, Duration interval) {
         this.members = members;
@@ -62,9 +66,9 @@ public final class StateAgreement {
     }
 
     /**
-     * Asks the leader, if it is another node and was not asked lately.
+     * Compares with the leader, unless this node is the leader or the interval has not elapsed.
      *
-     * @return tables in which it was found now that its state differs
+     * @return the tables that this comparison found to differ
      */
     public synchronized List<String> ask() {
         Optional<String> leader = members.leader().filter(name -> !name.equals(members.self()));
@@ -80,7 +84,7 @@ public final class StateAgreement {
         }
     }
 
-    /** What was found of other nodes in the last minute, by name: whoever leads no longer is told nothing more. */
+    /** Returns the last minute's results by node name. Older ones expire, since a former leader gets no updates. */
     public SortedMap<String, Agreement> found() {
         found.values().removeIf(one -> one.at().isBefore(clock.instant().minus(LASTING)));
         return new TreeMap<>(found);

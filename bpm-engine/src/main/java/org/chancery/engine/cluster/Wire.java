@@ -20,7 +20,7 @@ import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.identity.Trace;
 
-/** Acts and their answers as JSON, between nodes of one version or neighbouring ones. */
+/** Encodes commands and responses as JSON, for nodes on the same or adjacent releases. */
 final class Wire {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,7 +28,7 @@ final class Wire {
 
     private Wire() {}
 
-    /** An act on its way, under the id that its record will carry, and the trace on whose behalf it is done. */
+    /** A forwarded command, with the id that its record will have and the trace that it belongs to. */
     record Errand(UUID id, Act act, Optional<String> trace) {
 
         Errand(UUID id, Act act) {
@@ -36,10 +36,14 @@ final class Wire {
         }
     }
 
-    /** What became of it. @param size leaves of the log that the answer rests on */
+    /**
+     * The result of a command.
+     *
+     * @param size the ledger size that the result is based on
+     */
     record Answer(String told, long size) {}
 
-    /** @param term the newest in which the sender knows of a record */
+    /** @param term the term of the latest record known to the sender */
     static byte[] write(Errand errand, long term) {
         ObjectNode text = JSON.createObjectNode().put("term", term);
         text.put("id", errand.id().toString());
@@ -88,7 +92,7 @@ final class Wire {
         }
     }
 
-    /** @throws EngineException if that is what was answered */
+    /** @throws EngineException if the response is an error */
     static Answer answer(byte[] text) {
         try {
             JsonNode read = JSON.readTree(text);
@@ -101,7 +105,7 @@ final class Wire {
         }
     }
 
-    @SuppressWarnings("unchecked") // as it was written
+    @SuppressWarnings("unchecked") // safe: the sender wrote this type
     private static EngineException refusal(JsonNode read) throws JsonProcessingException {
         String code = read.path("code").asText();
         Map<String, Object> details = (Map<String, Object>) rich(JSON.treeToValue(read.path("details"), Map.class));
@@ -149,7 +153,7 @@ final class Wire {
         return String.valueOf(one.get(name));
     }
 
-    /** What JSON has a form for; times are marked, since texts show them in the reader's zone. */
+    /** Converts a value to JSON types. Instants are tagged, because messages show them in the user's time zone. */
     private static Object plain(Object value) {
         return switch (value) {
             case Instant instant -> Map.of(INSTANT, instant.toString());

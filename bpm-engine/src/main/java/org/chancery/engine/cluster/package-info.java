@@ -1,5 +1,5 @@
 /**
- * One engine in several processes: whoever leads the ledger executes, the others stand by. What is asked of a standby
- * and changes something goes to the leader, once, however often leaders change meanwhile.
+ * Runs one engine across several processes: the ledger's leader executes commands and the other nodes are standbys. A
+ * command sent to a standby is forwarded and executed exactly once, even across leader changes.
  */
 package org.chancery.engine.cluster;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.chancery.engine.comparison.Telling.About;
 
-/** What differs between two DMN files. No case stands in a decision, so none breaks. */
+/** Compares two DMN files. Cases never wait in a decision, so no change breaks running cases. */
 record DecisionChanges(XmlParts before, XmlParts after, Telling telling) {
 
     private static final Set<String> OF_TABLES = Set.of("input", "output", "rule");
@@ -64,7 +64,7 @@ record DecisionChanges(XmlParts before, XmlParts after, Telling telling) {
         later.stream()
                 .filter(one -> !kept.contains(one))
                 .forEach(one -> element.with("is", required(one, after)).tell("needs", OUTCOMES));
-        // of two that give the same name, the later one counts
+        // order matters: if two produce the same name, the later one wins
         if (!earlier.stream()
                 .filter(kept::contains)
                 .toList()

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** Where and how the elements of a file are drawn (BPMN DI, DMN DI). */
+/** The layout of a file's elements (BPMN DI, DMN DI). */
 final class Drawing {
 
     private static final Pattern NAMESPACE =
@@ -18,7 +18,7 @@ final class Drawing {
 
     private final Map<String, StringBuilder> looks = new HashMap<>();
 
-    /** Not if it holds anything that the engine might read. */
+    /** Returns whether an element is purely layout and contains nothing that the engine might read. */
     static boolean is(Element element) {
         return NAMESPACE.matcher(String.valueOf(element.getNamespaceURI())).matches()
                 && Spelling.all(element)
@@ -41,7 +41,7 @@ final class Drawing {
         Spelling.children(element).forEach(child -> add(child, drawn));
     }
 
-    /** Tells, as one change, how many of these elements look different. */
+    /** Reports, as one change, how many of these elements have a different layout. */
     void compare(Drawing later, Set<String> ids, Telling telling) {
         long count = Stream.concat(Stream.of(""), ids.stream())
                 .distinct()

@@ -1,17 +1,17 @@
 package org.chancery.engine.comparison;
 
 /**
- * One thing that a file says of a {@link Part}.
+ * A property of a {@link Part}.
  *
- * @param term what it is about, e.g. {@code camunda:executionListener}
- * @param which which one of those, e.g. {@code start}; or empty
- * @param exact equal only where the file means the same
- * @param shown the same for people, who can do without some of it
- * @param cosmetic whether it is known that no case depends on it
+ * @param term the property name, e.g. {@code camunda:executionListener}
+ * @param which distinguishes properties with the same name, e.g. {@code start}; may be empty
+ * @param exact the canonical value; equal only if the meaning is the same
+ * @param shown the value for display, which may omit details
+ * @param cosmetic whether it is known not to affect any case
  */
 record Fact(String term, String which, String exact, String shown, boolean cosmetic) {
 
-    /** The same fact of a part in two editions; either may be missing, not both. */
+    /** The same property in two revisions. One side may be null, but not both. */
     record Difference(Fact was, Fact is) {
 
         Fact either() {

@@ -24,10 +24,10 @@ import org.chancery.engine.ModelXml;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
-/** Pairs the files of two editions, and has each pair compared in the way of its kind. */
+/** Matches the files of two revisions and compares each pair according to its type. */
 public final class FileChanges {
 
-    /** Of each severity; how many more there are is told. */
+    /** Maximum number of changes per severity. The rest are reported as a count. */
     static final int MOST = 500;
 
     private final ModelFiles before;
@@ -53,7 +53,7 @@ public final class FileChanges {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    /** The gravest first; those of one severity file by file. */
+    /** Returns the changes, most severe first, grouped by file within each severity. */
     public static List<Change> between(ModelFiles before, ModelFiles after) {
         return new FileChanges(before, after).all();
     }
@@ -67,7 +67,7 @@ public final class FileChanges {
         }
         added(files.added());
         files.each(this::compare);
-        // last, so that what is new does not crowd out what was changed
+        // last, so that new content does not push modifications over the limit
         for (String kind : List.of(".bpmn", ".dmn", ".form", ".properties")) {
             files.added().stream().filter(name -> name.endsWith(kind)).forEach(this::content);
         }
@@ -81,7 +81,7 @@ public final class FileChanges {
         return List.copyOf(all);
     }
 
-    /** A version keeps no scenarios, so against one all of a draft's are new. */
+    /** Reports added files. Deployed versions have no scenarios, so a draft's are summarised as one change. */
     private void added(List<String> files) {
         int scenarios = after.ending(ModelFiles.SCENARIO).size();
         boolean together = scenarios > 1 && before.ending(ModelFiles.SCENARIO).isEmpty();
@@ -93,7 +93,7 @@ public final class FileChanges {
         }
     }
 
-    /** Of a new file, by comparing it with one that says nothing. */
+    /** Reports a new file's content by comparing it with an empty file. */
     private void content(String file) {
         String text = after.texts().get(file);
         String nothing = switch (suffix(file)) {
@@ -112,7 +112,7 @@ public final class FileChanges {
         return cosmeticIf(file.endsWith(ModelFiles.SCENARIO));
     }
 
-    /** By what a file is known under another name: the key by which it is called, else all that it says. */
+    /** Returns the identity used to detect renames: the model's key, or else the whole content. */
     private static Object identity(String name, ModelFiles files) {
         String text = files.texts().get(name);
         Optional<String> key = switch (suffix(name)) {
@@ -130,7 +130,7 @@ public final class FileChanges {
 
     private void compare(String earlier, String later) {
         Telling telling = telling(earlier, later);
-        if (!earlier.equals(later)) { // texts are found by the name of their file
+        if (!earlier.equals(later)) { // texts are looked up by file name
             telling.ofFile().tell("file-renamed", cosmeticIf(!later.endsWith(".properties")));
         }
         if (!before.texts().get(earlier).equals(after.texts().get(later))) {
@@ -156,7 +156,7 @@ public final class FileChanges {
         }
     }
 
-    /** One file in both editions. */
+    /** One file in both revisions. */
     private record Texts(Telling telling, String earlier, String later) {
 
         <T> void read(Function<String, Optional<T>> reader, BiConsumer<T, T> comparison) {
@@ -170,7 +170,7 @@ public final class FileChanges {
         }
     }
 
-    /** People know a form by the step that shows it. */
+    /** Names a form after the step that shows it, which is how users know it. */
     private Names.Name name(FormParts form) {
         if (formUsers == null) {
             formUsers = new HashMap<>();

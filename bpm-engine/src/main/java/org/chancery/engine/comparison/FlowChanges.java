@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Set;
 import org.chancery.engine.comparison.Routes.Route;
 
-/** The sequence flows that differ, beyond what {@link Routes} explains. */
+/** Reports the sequence flow changes that {@link Routes} does not account for. */
 record FlowChanges(Routes routes, Telling telling) {
 
-    /** @return ids of the flows that both editions have as they are */
+    /** @return ids of the flows with the same id and ends in both revisions */
     Set<String> tell() {
         Pairs<Route> pairs = new Pairs<>(routes.earlier, routes.later)
                 .by(route -> List.of(id(route), route.source()))
@@ -24,7 +24,7 @@ record FlowChanges(Routes routes, Telling telling) {
                         .withParticulars(route.flow().part().facts())
                         .tell("added", OUTCOMES));
         Set<String> kept = new HashSet<>();
-        // the engine tries the flows out of an element in the file's order
+        // the engine evaluates outgoing flows in file order
         Set<Route> moved = pairs.moved(is -> pairs.earlier(is).source() == is.source() ? is.source() : "");
         pairs.each((was, is) -> {
             Telling.About flow = about(is).formerly(id(was));

@@ -11,9 +11,9 @@ import org.chancery.engine.comparison.Names.Name;
 import org.chancery.engine.comparison.Telling.About;
 
 /**
- * What differs between two forms. An open task takes the new form when its case is migrated, so none breaks.
+ * Compares two forms. Open tasks switch to the new form on migration, so no change breaks running cases.
  *
- * @param form what people call it
+ * @param form the form's display name
  */
 record FormChanges(FormParts before, FormParts after, Name form, Telling telling) {
 
@@ -42,7 +42,7 @@ record FormChanges(FormParts before, FormParts after, Name form, Telling telling
                 field.tell("field-moved", COSMETIC);
             }
             if (!was.id.equals(is.id) && !was.id.isEmpty() && !is.kind.equals("field")) {
-                field.withValues(was.id, is.id).tell("id", cosmeticIf(onlyShows(is))); // its texts go by it
+                field.withValues(was.id, is.id).tell("id", cosmeticIf(onlyShows(is))); // its texts are keyed by the id
             }
             options(field, was.take("/options"), is.take("/options"));
             was.differencesTo(is).stream()
@@ -65,13 +65,13 @@ record FormChanges(FormParts before, FormParts after, Name form, Telling telling
         return is.parent != null && pairs.later(pairs.earlier(is).parent) == is.parent;
     }
 
-    /** The key of the list whose entries have this field; empty for a field of the form itself. */
+    /** Returns the key of the list that contains the field; empty for a top-level field. */
     private static String list(Part part) {
         Part around = part.parent;
         return around == null ? "" : around.kind.equals("field") ? around.id : list(around);
     }
 
-    /** Whether it means the same to stand anywhere in it as to stand in the form. */
+    /** Returns whether being inside this container is equivalent to being at the top level. */
     private static boolean onlyFrames(Part around) {
         return around.parent == null || onlyShows(around) && onlyFrames(around.parent);
     }

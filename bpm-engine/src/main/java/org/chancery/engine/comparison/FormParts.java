@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.ModelXml;
 
-/** A form-js schema as {@link Part}s: the form first, then its components. Each value in it is a fact of one. */
+/** A form-js schema as a list of {@link Part}: the form, then its components. Every value is a property of one. */
 final class FormParts {
 
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
@@ -34,21 +34,21 @@ final class FormParts {
     private static final Set<String> NESTED = Set.of("validate", "properties", "conditional", "layout", "appearance");
     private static final Set<String> DEFAULTS = Set.of(
             "validate.required=false", "readonly=false", "disabled=false", "layout.columns=null", "description=\"\"");
-    /** No words are among them: people answer by a form's words, and nobody can tell which of these matter. */
+    /** Excludes all wording, because users' answers depend on it and its effect cannot be determined. */
     private static final Set<String> LOOKS = Set.of("showOutline", "height", "verticalAlignment", "layout.columns");
 
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     final List<Part> parts = new ArrayList<>();
 
-    /** The ids that form-js gives components, which say nothing but which one is which. */
+    /** The ids that form-js assigns to components. They are used only for matching. */
     final Map<Part, String> handles = new HashMap<>();
 
     private FormParts(JsonNode root) {
         read(root, new Part("", "form", null));
     }
 
-    /** Empty if it is no JSON object. */
+    /** Parses a form; empty if it is not a JSON object. */
     static Optional<FormParts> of(String file) {
         try {
             return Optional.of(JSON.readTree(file)).filter(JsonNode::isObject).map(FormParts::new);
@@ -61,7 +61,7 @@ final class FormParts {
         return parts.getFirst().get("id");
     }
 
-    /** The keys under which a service's texts may stand in for this form's own words. */
+    /** Returns the keys under which a service's texts can override this form's wording. */
     Stream<String> textKeys() {
         return parts.stream()
                 .flatMap(part -> Stream.concat(
@@ -98,7 +98,7 @@ final class FormParts {
             String kind = !key.isEmpty() ? "field" : component.has("components") ? "fields" : "display";
             Part part = new Part(key.isEmpty() ? component.path("id").asText("") : key, kind, around);
             read(component, part);
-            // the editor makes up names for rows; all that they say is who shares one
+            // the editor generates row names, so only the sharing of a row matters
             part.take("layout/layout.row");
             String own = component.path("layout").path("row").asText("");
             if (!own.isEmpty() && own.equals(row)) {
@@ -129,13 +129,13 @@ final class FormParts {
     private static void note(Part part, String path, String term, JsonNode value) {
         if (!DEFAULTS.contains(term + "=" + exact(value))) {
             boolean cosmetic = LOOKS.contains(term) && isPlain(value);
-            // a member with an odd name must not take the place of another
+            // quote unusual names so that they cannot collide with another member's path
             String place = path.isEmpty() && !WORD.matcher(term).matches() ? '"' + term : path + term;
             part.add(place, new Fact(term, "", exact(value), shown(value), cosmetic));
         }
     }
 
-    /** An expression or a template could show what the form does not ask for. */
+    /** Excludes expressions and templates, which could show data that the form does not ask for. */
     private static boolean isPlain(JsonNode words) {
         return words.isValueNode()
                 && !words.asText().startsWith("=")

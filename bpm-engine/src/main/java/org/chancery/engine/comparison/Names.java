@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.chancery.engine.ModelFiles;
 
-/** What a service's texts call its parts: the later edition's, else the earlier one's. */
+/** Resolves display names from a service's texts, preferring the later revision. */
 final class Names {
 
-    /** Something as it is called in each language. */
+    /** A display name in each language. */
     record Name(String chinese, String english) {
 
         static Name all(List<Name> names) {
@@ -38,7 +38,7 @@ final class Names {
         }
     }
 
-    /** Key to text; empty if it is no properties file. */
+    /** Returns the texts by key; empty if the content is not a valid properties file. */
     static Optional<SortedMap<String, String>> read(String file) {
         Properties properties = new Properties();
         try {
@@ -55,12 +55,12 @@ final class Names {
         return new Name(title.apply(chinese), title.apply(english));
     }
 
-    /** The text under a key, else the file's own word, else the id. */
+    /** Returns the text for a key, falling back to the name in the file and then the id. */
     Name of(String key, String own, String id) {
         return of(texts -> texts.getOrDefault(key, own.isEmpty() ? id : own));
     }
 
-    /** Of an element of a process. */
+    /** Returns the display name of a process element. */
     Name of(Part element) {
         String own = element.kind.equals("textAnnotation") ? element.get("text") : element.get("@name");
         return of("element." + element.id, own, element.id);

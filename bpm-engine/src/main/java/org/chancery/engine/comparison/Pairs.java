@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Which thing of the earlier edition is which of the later one. */
+/** Matches the items of an earlier revision to those of a later one. */
 final class Pairs<T> {
 
     private final List<T> before;
@@ -26,7 +26,7 @@ final class Pairs<T> {
         this.after = List.copyOf(after);
     }
 
-    /** Pairs those that are still single and have the same key, in their order. The empty text is no key. */
+    /** Pairs unmatched items that have the same key, in order. An empty string never matches. */
     Pairs<T> by(Function<T, ?> key) {
         return by(key, key);
     }
@@ -56,25 +56,25 @@ final class Pairs<T> {
         return after.stream().filter(is -> !earlier.containsKey(is)).toList();
     }
 
-    /** Null if it is gone. */
+    /** Returns the item's match in the later revision, or null if it was removed. */
     T later(T was) {
         return later.get(was);
     }
 
-    /** Null if it is new. */
+    /** Returns the item's match in the earlier revision, or null if it was added. */
     T earlier(T is) {
         return earlier.get(is);
     }
 
-    /** In the later edition's order. */
+    /** Visits each pair in the later revision's order. */
     void each(BiConsumer<T, T> pair) {
         after.stream().filter(earlier::containsKey).forEach(is -> pair.accept(earlier.get(is), is));
     }
 
     /**
-     * The fewest of the later edition that must have been moved for the order to be what it is.
+     * Returns a minimal set of later items whose movement explains the new order.
      *
-     * @param group of a later one: among whom its order counts; the empty text if among none
+     * @param group maps a later item to the group within which its order matters; an empty string for none
      */
     Set<T> moved(Function<T, ?> group) {
         Map<T, Integer> places = new HashMap<>();
@@ -90,7 +90,7 @@ final class Pairs<T> {
         return moved;
     }
 
-    /** All but a longest increasing subsequence, by patience sorting. */
+    /** Returns the members outside a longest increasing subsequence, found by patience sorting. */
     private Set<T> outOfOrder(List<T> members, Map<T, Integer> places) {
         TreeMap<Integer, T> ends = new TreeMap<>();
         Map<T, T> previous = new HashMap<>();

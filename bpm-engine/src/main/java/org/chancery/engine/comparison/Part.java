@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Something in a file that people point at: a step, a flow, a rule, a field. Equal only to itself. */
+/** An identifiable part of a model file, such as a step, flow, rule or field. Uses identity equality. */
 final class Part {
 
-    /** Of these it is known that their order among each other means nothing. */
+    /** Properties whose relative order is known to be irrelevant. */
     private static final Set<String> UNORDERED = Set.of("camunda:property", "option", "option-label");
 
     final String id;
     final String kind;
 
-    /** Null for the file's outermost part. */
+    /** Null for the file's root part. */
     final Part parent;
 
     private final Map<String, List<Fact>> facts = new LinkedHashMap<>();
@@ -28,12 +28,12 @@ final class Part {
         this.parent = parent;
     }
 
-    /** @param place where it stands in the part; several facts of one place count as one, in their order */
+    /** @param place the location within the part; properties at the same location are combined in order */
     void add(String place, Fact fact) {
         facts.computeIfAbsent(place, any -> new ArrayList<>()).add(fact);
     }
 
-    /** What is shown of this place; empty if nothing stands there. */
+    /** Returns the display value at a path, or an empty string. */
     String get(String place) {
         return has(place) ? fact(place).shown() : "";
     }
@@ -42,7 +42,7 @@ final class Part {
         return facts.containsKey(place);
     }
 
-    /** For what is compared in a way of its own. */
+    /** Removes and returns the properties at a path, so that they can be compared separately. */
     List<Fact> take(String place) {
         return has(place) ? facts.remove(place) : List.of();
     }
@@ -51,7 +51,7 @@ final class Part {
         return facts.keySet().stream().map(this::fact).toList();
     }
 
-    /** Whether all its facts are, apart from those of these terms. */
+    /** Returns whether all properties are cosmetic, ignoring those with the given names. */
     boolean isCosmetic(String... but) {
         return facts.values().stream()
                 .flatMap(List::stream)
@@ -80,7 +80,7 @@ final class Part {
         return found;
     }
 
-    /** Of the facts that both have: term to which ones, in their order. */
+    /** Returns the ordered qualifiers of the properties that both parts have, by property name. */
     private Map<String, List<String>> orders(Part other) {
         return facts.keySet().stream()
                 .filter(other::has)

@@ -12,8 +12,8 @@ import org.chancery.engine.comparison.Names.Name;
 import org.chancery.engine.comparison.Telling.About;
 
 /**
- * What differs between two BPMN files. A change breaks running cases where {@code operation.Migration} would not carry
- * those that stand at the element without a mapping by hand, or where they would never go on.
+ * Compares two BPMN files. A change breaks running cases if those waiting at the element could not be migrated without
+ * a manual mapping, or would be stuck.
  */
 final class ProcessChanges {
 
@@ -47,7 +47,7 @@ final class ProcessChanges {
         before.drawing.compare(after.drawing, alike, telling);
     }
 
-    /** Of several that could catch the same event, the engine takes them in the file's order. */
+    /** Groups the elements that could catch the same event, which the engine evaluates in file order. */
     private static Object rivals(Part element) {
         boolean starts = element.kind.equals("startEvent") || element.has("@triggeredByEvent");
         return starts ? element.parent : element.get("@attachedToRef");
@@ -106,7 +106,7 @@ final class ProcessChanges {
         return difference.either().term().equals("name") && difference.cosmetic() && !difference.cameOrWent();
     }
 
-    /** Whether the cases that stand there cannot be taken over this difference. */
+    /** Returns whether the difference prevents migrating the cases that wait at the element. */
     private boolean strands(Part was, Part is, Fact.Difference difference) {
         return switch (difference.either().term()) {
             case "camunda:candidateGroups", "triggeredByEvent", "isExecutable" -> true;
@@ -126,7 +126,7 @@ final class ProcessChanges {
         return loop.shown().contains("isSequential");
     }
 
-    /** With fewer the engine refuses the migration; with more, a case that is past the fork waits for ever. */
+    /** Compares a join's incoming flows. Fewer block the migration; with more, a case past the fork waits forever. */
     private void branches(About element, Part was, Part is) {
         int earlier = before.into(was).size();
         int later = after.into(is).size();

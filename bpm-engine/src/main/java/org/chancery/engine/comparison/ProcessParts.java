@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** A BPMN file, with the references between its parts looked up. */
+/** A BPMN file with the references between its parts resolved. */
 final class ProcessParts {
 
     private static final Set<String> WAITING = Set.of(
@@ -24,10 +24,10 @@ final class ProcessParts {
             "eventBasedGateway");
     private static final Set<String> ONLY_DRAWN = Set.of("lane", "textAnnotation", "group", "category");
 
-    /** A sequence flow between elements that are there. Equal only to itself, since its parts are. */
+    /** A sequence flow between existing elements. Like its parts, it has identity equality. */
     record Flow(Part part, Part source, Part target) {}
 
-    /** All parts but the {@link #flows}. */
+    /** All parts except the {@link #flows}. */
     final List<Part> elements = new ArrayList<>();
 
     final List<Flow> flows = new ArrayList<>();
@@ -44,7 +44,7 @@ final class ProcessParts {
         file.parts.stream().filter(part -> !part.id.isEmpty()).forEach(part -> byId.putIfAbsent(part.id, part));
         file.parts.forEach(this::resolveDefault);
         file.parts.forEach(this::sort);
-        for (Part lane : file.of("lane")) { // an inner lane comes after the one around it
+        for (Part lane : file.of("lane")) { // a nested lane follows its parent, so it takes precedence
             for (Fact member : lane.take("flowNodeRef")) {
                 if (member.cosmetic()) {
                     lanes.put(byId.get(member.shown()), lane);
@@ -57,7 +57,7 @@ final class ProcessParts {
         outgoing = flows.stream().collect(Collectors.groupingBy(Flow::source));
     }
 
-    /** Said of the flow, it does not depend on the flow's id. */
+    /** Moves the default marker to the flow itself, so that it does not depend on the flow's id. */
     private void resolveDefault(Part element) {
         Part flow = byId.get(element.get("@default"));
         if (flow != null
@@ -92,12 +92,12 @@ final class ProcessParts {
         return outgoing.getOrDefault(element, List.of());
     }
 
-    /** Null if it lies in none. */
+    /** Returns the element's lane, or null if it has none. */
     Part lane(Part element) {
         return lanes.get(element);
     }
 
-    /** Whether a running case can stand there, so that a migration has to find it again. */
+    /** Returns whether a running case can wait at the element, so that a migration must map it. */
     boolean waitsAt(Part element) {
         return WAITING.contains(element.kind)
                 || joins(element)
@@ -116,7 +116,10 @@ final class ProcessParts {
                 && into(element).size() > 1;
     }
 
-    /** Whether the engine passes it over. An association that joins no note names who compensates. */
+    /**
+     * Returns whether the engine ignores the element. An association without an annotation links a compensation
+     * handler.
+     */
     boolean onlyDraws(Part element) {
         if (element.kind.equals("association")) {
             return Stream.of("@sourceRef", "@targetRef")

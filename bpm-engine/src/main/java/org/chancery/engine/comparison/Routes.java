@@ -12,17 +12,17 @@ import java.util.stream.Collectors;
 import org.chancery.engine.comparison.ProcessParts.Flow;
 
 /**
- * Finds the steps that were put in, taken out or moved: those that one can lift out of both editions, joining the loose
- * ends, and so get flows that both have. What is left is compared flow by flow, so nothing rests on finding them.
+ * Detects inserted, removed and moved steps: those that can be bypassed in both revisions to leave matching flows. The
+ * remainder is compared flow by flow, so correctness does not depend on this detection.
  */
 final class Routes {
 
-    /** Flows times attempts; beyond it, the rest is told flow by flow. */
+    /** Budget in flows times attempts. Beyond it, the remaining changes are reported flow by flow. */
     private static final int EFFORT = 300_000;
 
     private static final int LONGEST_RUN = 50;
 
-    /** A flow that leads past the steps that were lifted out. Its ends are those of the later edition, if it has them. */
+    /** A flow extended past any bypassed steps. Its ends refer to the later revision where they exist there. */
     record Route(Flow flow, Part source, Part target, boolean lengthened) {
 
         List<Part> ends() {
@@ -30,7 +30,7 @@ final class Routes {
         }
     }
 
-    /** Of the later edition, if it has them. */
+    /** The bypassed steps, from the later revision where they exist there. */
     final Set<Part> lifted = new HashSet<>();
 
     List<Route> earlier;
@@ -59,7 +59,7 @@ final class Routes {
             }
         });
         boolean found = true;
-        while (found) { // one may stand in the way of another
+        while (found) { // bypassing one step may make another possible
             found = attempts.removeIf(this::lift);
         }
     }
@@ -74,7 +74,7 @@ final class Routes {
         return elements.later(element) == null ? element : elements.later(element);
     }
 
-    /** Whether all that comes goes on by one flow, which says nothing of its own. */
+    /** Returns whether the step has incoming flows and exactly one outgoing flow, which has no properties. */
     private static boolean passes(ProcessParts process, Part step) {
         return !process.into(step).isEmpty()
                 && process.outOf(step).size() == 1
@@ -91,7 +91,7 @@ final class Routes {
                 next(process, step));
     }
 
-    /** Steps that only one edition has, together where they lead to the same one. */
+    /** Groups the steps that exist in only one revision by the element that they lead to. */
     private Collection<List<Part>> runs(Map<Part, Part> next) {
         List<Part> steps = new ArrayList<>(elements.removed());
         steps.addAll(elements.added());
@@ -126,7 +126,7 @@ final class Routes {
         return true;
     }
 
-    /** Its neighbours differed only by what has been lifted since. */
+    /** Returns whether the steps' neighbours differed only because of steps bypassed since. */
     private boolean standsAsBefore(Set<Part> steps) {
         return touching(steps, earlier).equals(touching(steps, later));
     }
@@ -151,7 +151,7 @@ final class Routes {
                 .toList();
     }
 
-    /** Whether each route that leads past a step is one of the others too. */
+    /** Returns whether every route that bypasses a step also exists in the other revision. */
     private static boolean fit(List<Route> routes, List<Route> others, Set<Part> steps) {
         Map<List<Part>, Long> theirs =
                 others.stream().collect(Collectors.groupingBy(Route::ends, Collectors.counting()));

@@ -18,15 +18,15 @@ import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 
 /**
- * One spelling for all the ways in which BPMN or DMN can say the same: whatever the prefixes, the order of attributes, the
- * indentation, the defaults that are written out and the tool that wrote it.
+ * Canonicalises BPMN and DMN, ignoring namespace prefixes, attribute order, indentation, explicit default values and
+ * modelling tool metadata.
  */
 final class Spelling {
 
     private static final String BPMN = "http://www.omg.org/spec/BPMN/20100524/MODEL";
     private static final Pattern DMN = Pattern.compile("https?://www\\.omg\\.org/spec/DMN/\\d{8}/(MODEL/|dmn\\.xsd)");
 
-    /** The engines' own namespaces, if {@code bpmn} or {@code dmn} follows; each reads only that of its kind of file. */
+    /** Engine namespaces, followed by {@code bpmn} or {@code dmn}. Only the one matching the file type is read. */
     private static final Map<String, String> ENGINES =
             Map.of("http://camunda.org/schema/1.0/", "camunda:", "http://operaton.org/schema/1.0/", "operaton:");
 
@@ -46,7 +46,7 @@ final class Spelling {
             "modeler:executionPlatform",
             "modeler:executionPlatformVersion");
 
-    /** Of BPMN 2.0, DMN 1.3 and the engine; modelers leave them out when they save. */
+    /** Defaults of BPMN 2.0, DMN 1.3 and the engine, which modelling tools omit when saving. */
     private static final Set<String> DEFAULTS = Set.of("""
             name= label= xsi:type=tFormalExpression cancelActivity=true isInterrupting=true isSequential=false
             triggeredByEvent=false isForCompensation=false startQuantity=1 completionQuantity=1 instantiate=false
@@ -72,7 +72,7 @@ final class Spelling {
 
     private final Set<String> references = new HashSet<>();
 
-    /** @param content the elements of a file, without its drawing */
+    /** @param content the file's elements, excluding layout */
     Spelling(Stream<Element> content) {
         content.forEach(element -> {
             written(element).forEach((name, value) -> {
@@ -88,12 +88,12 @@ final class Spelling {
         references.add(value.substring(Math.max(value.lastIndexOf('#'), value.lastIndexOf(':')) + 1));
     }
 
-    /** Without a prefix if it is the standard's. */
+    /** Returns the element's name, without a prefix if it is in the standard namespace. */
     static String tag(Element element) {
         return qualified(element, element.getNamespaceURI(), element.getLocalName());
     }
 
-    /** Only the standard of the file's own root counts as the standard. */
+    /** Qualifies a name. Only the root element's namespace counts as standard. */
     private static String qualified(Element in, String namespace, String name) {
         boolean standard = standard(in).equals(namespace)
                 && (namespace.equals(BPMN) || DMN.matcher(namespace).matches());
@@ -116,7 +116,7 @@ final class Spelling {
         if (namespace.substring(last).equals(kindOfFile(in)) && ENGINES.containsKey(namespace.substring(0, last))) {
             return ENGINES.get(namespace.substring(0, last));
         }
-        // a prefix of one letter may stand for a thousand, at every element
+        // hash long namespaces: a one-letter prefix could expand to a thousand characters per element
         String spelt = namespace.length() > LONGEST_NAMESPACE ? ModelFiles.hash(namespace) : namespace;
         return PREFIXES.getOrDefault(namespace, "{" + spelt + "}");
     }
@@ -125,7 +125,7 @@ final class Spelling {
         return !tag(element).contains(":") && !tag(element).startsWith("{");
     }
 
-    /** Those that say something. The standard's ids say nothing as long as nothing refers to them. */
+    /** Returns the significant attributes. A standard element's id is significant only if it is referenced. */
     SortedMap<String, String> attributes(Element element) {
         SortedMap<String, String> attributes = written(element);
         String tag = tag(element);
@@ -161,7 +161,7 @@ final class Spelling {
         return attributes;
     }
 
-    /** Its own, without that of the elements in it. */
+    /** Returns the element's own text, excluding that of its children. */
     static String text(Element element) {
         StringBuilder text = new StringBuilder();
         for (Node node = element.getFirstChild(); node != null; node = node.getNextSibling()) {
@@ -184,7 +184,7 @@ final class Spelling {
         return children;
     }
 
-    /** It and all within it. */
+    /** Returns the element and all its descendants. */
     static Stream<Element> all(Element element) {
         List<Element> all = new ArrayList<>(List.of(element));
         for (int i = 0; i < all.size(); i++) {
@@ -193,7 +193,7 @@ final class Spelling {
         return all.stream();
     }
 
-    /** The children that say something. */
+    /** Returns the child elements that carry meaning. */
     List<Element> content(Element element) {
         return children(element).stream()
                 .filter(child -> !VOID_IF_EMPTY.contains(tag(child))
@@ -203,7 +203,7 @@ final class Spelling {
                 .toList();
     }
 
-    /** All that it says, so that no two meanings read the same. */
+    /** Returns a canonical form that differs whenever the meaning differs. */
     String exact(Element element) {
         StringBuilder exact = new StringBuilder();
         write(element, exact);
@@ -214,7 +214,7 @@ final class Spelling {
         to.append('<').append(escaped(tag(element)));
         attributes(element).forEach((name, value) -> to.append(" " + escaped(name) + "=\"" + escaped(value) + '"'));
         to.append('>').append(escaped(text(element)));
-        // modelers put children in the schema's order; among those of one name the order stays
+        // modelling tools reorder children by schema, but preserve the order of those with the same name
         content(element).stream()
                 .sorted((one, other) -> tag(element).equals("camunda:list") ? 0 : tag(one).compareTo(tag(other)))
                 .forEach(child -> write(child, to));
@@ -225,7 +225,7 @@ final class Spelling {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
     }
 
-    /** @param known the attribute by which it is called already */
+    /** @param known the attribute that already identifies the element, which is omitted */
     String shown(Element element, String known) {
         SortedMap<String, String> attributes = attributes(element);
         attributes.remove(known);

@@ -14,20 +14,20 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Decision;
 import org.chancery.engine.comparison.Telling.About;
 
-/** What differs between two decision tables: column by column, row by row, cell by cell. */
+/** Compares two decision tables by column, row and cell. */
 final class TableChanges {
 
     private static final Fact ANY = new Fact("cell", "", "<inputEntry></>", "-", false);
     private static final String DASH = "<inputEntry><text>-</></>";
 
-    /** One edition of a table. */
+    /** One revision of a table. */
     static final class Table {
         private final Part decision;
         private final List<Part> columns = new ArrayList<>();
         private final List<Part> rules;
         private final Map<Part, Integer> numbers = new HashMap<>();
 
-        /** Rule to column to entry, in the order of the columns. */
+        /** Entries by rule and column, in column order. */
         private final Map<Part, Map<Part, Fact>> cells = new HashMap<>();
 
         Table(Part decision, List<Part> parts) {
@@ -47,7 +47,7 @@ final class TableChanges {
             }
         }
 
-        /** Entries that do not fit the columns stay a fact of their rule. */
+        /** Assigns entries to columns. If the counts differ, the entries remain properties of the rule. */
         private void fill(Part rule, String place, List<Part> columns) {
             List<Fact> entries = rule.take(place);
             if (entries.size() != columns.size()) {
@@ -90,7 +90,7 @@ final class TableChanges {
                 .by(rule -> rule.get("description"));
     }
 
-    /** The entries in the columns that both have, of a kind or of any. */
+    /** Returns a rule's entries in the columns common to both revisions; an empty kind matches all columns. */
     private Object earlierCells(Part rule, String kind) {
         Map<Part, String> entries = new HashMap<>();
         before.cells.get(rule).forEach((column, entry) -> entries.put(columns.later(column), entry.exact()));
@@ -145,7 +145,7 @@ final class TableChanges {
         Set<Part> moved = columns.moved(column -> column.kind);
         columns.each((was, is) -> {
             About column = column(after, is).formerly(was.id).with("wasColumn", before.numbers.get(was));
-            if (moved.contains(is)) { // some hit policies rank by the first result first
+            if (moved.contains(is)) { // some hit policies rank by output column order
                 column.tell("column-moved", cosmeticIf(is.kind.equals("input") || !after.ordersRules()));
             }
             if (!was.id.equals(is.id)) {

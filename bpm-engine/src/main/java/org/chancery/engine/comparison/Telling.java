@@ -9,22 +9,22 @@ import java.util.regex.Pattern;
 import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.Comparisons.Severity;
 
-/** Puts the differences of one file into {@link Change}s, whose details are described there. */
+/** Reports each difference in one file as a {@link Change}, which documents the detail keys. */
 record Telling(String earlierFile, String file, Names names, Consumer<Change> listener) {
 
     static final Severity BREAKS = Severity.BREAKS_RUNNING_CASES;
     static final Severity OUTCOMES = Severity.CHANGES_OUTCOMES;
     static final Severity COSMETIC = Severity.COSMETIC;
 
-    /** Characters of a name, and of a value of which no more differs. */
+    /** Maximum length of a name, or of a value whose differing part is no longer than this. */
     private static final int LONGEST = 400;
 
-    /** Characters of what differs in one value. Unlike a name it is told once, so the files bound the sum. */
+    /** Maximum length of a value's differing part. Each is reported once, so the file sizes bound the total. */
     private static final int LONGEST_VALUE = 20_000;
 
     private static final int MOST_PARTICULARS = 40;
 
-    /** What cannot be seen, or turns the text around it; and half a character, which could not be stored. */
+    /** Invisible and bidirectional control characters, and lone surrogates, which cannot be stored. */
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cs}\\p{Cf}\\p{Cc}&&[^\\t\\n\\r]]");
 
     static Severity cosmeticIf(boolean known) {
@@ -40,7 +40,7 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
         return earlierFile.equals(file) ? about : about.with("wasFile", earlierFile);
     }
 
-    /** A change in the making. Immutable. */
+    /** An immutable builder for a change. */
     record About(Telling telling, String element, Map<String, Object> details) {
 
         About with(String key, String value) {
@@ -60,12 +60,12 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
             return name.english().equals(name.chinese()) ? told : told.with(key + ".en", name.english());
         }
 
-        /** For what has another id in the earlier edition. */
+        /** Adds the element's id in the earlier revision, if it differs. */
         About formerly(String id) {
             return id.equals(element) ? this : with("wasElement", id);
         }
 
-        /** What something new brings along, seen or not. */
+        /** Adds a new element's significant properties, including those not visible in the diagram. */
         About withParticulars(List<Fact> facts) {
             List<Fact> telling = facts.stream().filter(fact -> !fact.cosmetic()).toList();
             About told = telling.size() > MOST_PARTICULARS ? with("more", telling.size() - MOST_PARTICULARS) : this;
@@ -77,7 +77,7 @@ record Telling(String earlierFile, String file, Names names, Consumer<Change> li
             return told;
         }
 
-        /** Long values are cut around all that lies between their first and their last difference. */
+        /** Adds the old and new values. Long ones are truncated around the span from first to last difference. */
         About withValues(String was, String is) {
             int same = Math.max(0, Arrays.mismatch(was.toCharArray(), is.toCharArray()));
             int from = Math.max(was.length(), is.length()) > LONGEST ? Math.max(0, same - LONGEST / 8) : 0;

@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * What differs between two files of texts, or of scenarios.
+ * Compares two text bundles or two scenario files.
  *
- * @param asked keys of the texts for which the forms of both editions have a place
+ * @param asked the text keys used by the forms of both revisions
  */
 record TextChanges(Telling telling, Set<String> asked) {
 
-    /** Names of things. What applicants are told of their case ({@code status.…}) is not among them. */
+    /** Key prefixes of plain labels. Excludes the status messages for applicants ({@code status.…}). */
     private static final Set<String> LABELS = Set.of("element", "check", "rule", "column", "decision");
 
-    /** People answer by them. One that comes or goes with its field is no change of its own. */
+    /** Key prefixes of form wording, which affects answers. Text added or removed with its field is cosmetic. */
     private static final Set<String> OF_FORMS = Set.of("field", "option", "help", "text");
 
     void texts(Map<String, String> before, Map<String, String> after) {

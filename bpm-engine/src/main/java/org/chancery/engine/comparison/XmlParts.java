@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** A BPMN or DMN file as {@link Part}s. Each attribute, text and element is a part, a fact of one, or its drawing. */
+/** A BPMN or DMN file as a list of {@link Part}. Every attribute, text and element is a part, a property or layout. */
 final class XmlParts {
 
     private static final Set<String> CONTAINERS = Set.of(
@@ -23,7 +23,7 @@ final class XmlParts {
             "childLaneSet",
             "decisionTable");
 
-    /** They stand in containers, and tell of the container itself. */
+    /** Children of a container that describe the container itself. */
     private static final Set<String> DETAILS = Set.of(
             "documentation",
             "description",
@@ -39,7 +39,7 @@ final class XmlParts {
             "standardLoopCharacteristics",
             "multiInstanceLoopCharacteristics");
 
-    /** What stands in the only one of these is told as if it stood in the part. */
+    /** Wrapper elements. If a part has only one, its content is reported as belonging to the part. */
     private static final Set<String> WRAPPERS = Set.of(
             "extensionElements",
             "camunda:properties",
@@ -49,7 +49,7 @@ final class XmlParts {
             "decisionTable",
             "inputExpression");
 
-    /** The attribute that tells one from others of its name. */
+    /** The attribute that distinguishes elements with the same tag. */
     private static final Map<String, String> CALLED_BY = Map.of(
             "camunda:property", "name",
             "camunda:inputParameter", "name",
@@ -58,7 +58,7 @@ final class XmlParts {
             "camunda:executionListener", "event",
             "camunda:taskListener", "event");
 
-    /** What is written in them is for people alone. */
+    /** Elements whose content is only for human readers. */
     private static final Set<String> WORDS = Set.of("documentation", "description", "flowNodeRef");
 
     private static final Set<String> NAME_IS_A_LABEL = Set.of(
@@ -99,7 +99,7 @@ final class XmlParts {
         return parts.stream().filter(part -> part.kind.equals(kind)).toList();
     }
 
-    /** Empty if there is none of this id, or it has no name. */
+    /** Returns an element's name; empty if the id is unknown or the element has no name. */
     String nameOf(String id) {
         return names.getOrDefault(id, "");
     }
@@ -137,12 +137,12 @@ final class XmlParts {
         }
     }
 
-    /** The engine goes by the flows' own ends. */
+    /** Detects incoming and outgoing references, which the engine ignores in favour of the flows' own ends. */
     private static boolean repeatsAFlow(Element element) {
         return List.of("incoming", "outgoing").contains(Spelling.tag(element)) && isBare(element);
     }
 
-    /** Whether it holds nothing but its text. */
+    /** Returns whether the element contains only text. */
     private static boolean isBare(Element element) {
         return Spelling.children(element).isEmpty()
                 && Set.of("id", "textFormat")
@@ -169,7 +169,7 @@ final class XmlParts {
         };
     }
 
-    /** The engine evaluates the name and the documentation of a task. */
+    /** Returns whether the text has no expressions; the engine evaluates task names and documentation. */
     private static boolean isPlain(String words) {
         return !words.contains("${") && !words.contains("#{");
     }

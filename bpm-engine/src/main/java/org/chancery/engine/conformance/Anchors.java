@@ -7,15 +7,15 @@ import java.util.TreeMap;
 import org.chancery.ledger.Anchor;
 
 /**
- * What the main ledger tells of those beside it (ADR 0027): each anchor proves that its ledger goes on from the one
- * before. What stands in a side ledger nobody sees from here; its members hold each anchor against their own copies.
+ * Checks the side ledger anchors in the main ledger (ADR 0027): each must prove consistency with the previous one. Side
+ * ledger content is not visible here; its members verify each anchor against their own replicas.
  */
 final class Anchors {
 
-    /** Stands where the name of a case does. */
+    /** Used in place of a case name in findings. */
     static final String NAME = "ledgers";
 
-    /** The newest of each side ledger. */
+    /** The latest anchor of each side ledger. */
     private final Map<String, Anchor> newest = new TreeMap<>();
 
     static boolean isOne(Step step) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.conformance.RecordNotes.DecisionStep;
 
-/** That a business rule task was decided, and that its answer is what the case went on with. */
+/** Checks that each business rule task evaluated its decision and that the case used the result. */
 final class Answers {
 
     private final RecordNotes notes;
@@ -39,7 +39,7 @@ final class Answers {
         }
     }
 
-    /** Public facts that the answer becomes: told in the same record, with the value that the decision gives. */
+    /** Checks that public variables derived from the result have the decision's value in the same record. */
     private void results(Step step, Visit visit, Node.Ruling ruling, DecisionStep decided) {
         if (!ruling.result().isEmpty() && decided.answers().size() == 1) {
             fact(

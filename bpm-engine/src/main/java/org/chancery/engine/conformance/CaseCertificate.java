@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a judge states of a case that has ended: that it followed its model, or where it did not. Whoever holds a key
- * signs {@link #statement}; it names no person and no withheld fact.
+ * A checker's statement that an ended case followed its model, or where it did not. A key holder signs
+ * {@link #statement}, which contains no personal identifiers or withheld facts.
  *
- * @param origin of the log
- * @param size of the tree up to which it was judged, at least the case's last leaf and one
- * @param root of that tree, as the checkpoint of that size has it
+ * @param origin the log's origin
+ * @param size the checked tree size; greater than the index of the case's last leaf
+ * @param root that tree's root hash, as in the checkpoint of that size
  */
 public record CaseCertificate(String origin, long size, String root, CaseJudgement judgement) {
 
@@ -31,15 +31,15 @@ public record CaseCertificate(String origin, long size, String root, CaseJudgeme
         }
     }
 
-    /** Empty while the case goes on: its certificate is due at its end. */
+    /** Creates a certificate; empty if the case has not ended. */
     public static Optional<CaseCertificate> of(String origin, long size, String root, CaseJudgement judgement) {
         return judgement.ended().map(ended -> new CaseCertificate(origin, size, root, judgement));
     }
 
     /**
-     * The bytes to sign: JSON with sorted names and no blanks (RFC 8785; it holds texts and whole numbers only).
-     * {@code verdict} is {@code followed}, {@code deviated}, {@code recorded} or {@code not-judged}; {@code deviations},
-     * {@code recorded} (left out if there are none) and {@code notJudged} are in the order of the log, so the first
+     * Returns the bytes to sign: JSON with sorted keys and no white space (RFC 8785), containing only strings and
+     * integers. {@code verdict} is {@code followed}, {@code deviated}, {@code recorded} or {@code not-judged}.
+     * {@code deviations}, {@code recorded} (omitted if empty) and {@code notJudged} are in log order, so the first
      * deviation is where the case left its model.
      */
     public byte[] statement() {

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the judge has to say of one case.
+ * The conformance result for one case.
  *
- * @param caseName its pseudonym
- * @param model under which it runs; empty if no record says
- * @param firstLeaf index of the first record of it
- * @param lastLeaf index of the last record of it
- * @param steps number of its transitions so far
- * @param ended when it ended; empty while it goes on
- * @param findings in the order of the log
+ * @param caseName the case pseudonym
+ * @param model the model it runs under; empty if no record identifies one
+ * @param firstLeaf index of its first record
+ * @param lastLeaf index of its last record
+ * @param steps the number of transitions so far
+ * @param ended the end time; empty while it is running
+ * @param findings in log order
  */
 public record CaseJudgement(
         String caseName,
@@ -24,15 +24,15 @@ public record CaseJudgement(
         Optional<Instant> ended,
         List<Finding> findings) {
 
-    /** One word for a case. */
+    /** The overall verdict for a case. */
     public enum Verdict {
-        /** All that happened so far is what the model allows. */
+        /** Everything so far conforms to the model. */
         LAWFUL,
         /** Something happened that the model does not allow. */
         DEVIATED,
-        /** The same, and two persons have recorded each deviation with its ground. */
+        /** The case deviated, but two people have recorded each deviation with a reason. */
         RECORDED,
-        /** Nothing was found against it, but not all could be judged. */
+        /** No open deviation was found, but not everything could be checked. */
         NOT_JUDGED
     }
 
@@ -54,12 +54,12 @@ public record CaseJudgement(
         return of(Finding.Kind.DEVIATION);
     }
 
-    /** Whether nobody has recorded this deviation yet. */
+    /** Returns whether the deviation has not been recorded yet. */
     public boolean isOpen(Finding deviation) {
         return recorded().stream().noneMatch(one -> one.records(deviation));
     }
 
-    /** What records the deviations, as far as that was done as it must be. */
+    /** Returns the valid confirmations that record deviations. */
     public List<Finding> recorded() {
         return of(Finding.Kind.RECORDED);
     }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is put by of a case: what there is to say of it, and the numbers of the entries that told of it, so that it can be
- * followed again when it is told of again. Where it stands in its model is not: that follows from the entries.
+ * The persisted summary of a case: its conformance result and the indexes of its entries, so that it can be replayed
+ * when a new entry arrives. Token positions are not stored; they follow from the entries.
  *
- * @param ended when; empty while it goes on
+ * @param ended the end time; empty while it is running
  * @param seen {@link Cases#chain} over the entries
  */
 record CaseMemo(
@@ -20,7 +20,7 @@ record CaseMemo(
         List<Finding> findings,
         byte[] seen) {
 
-    /** Whether another following of the same entries found the same. */
+    /** Returns whether another replay of the same entries produced the same result. */
     boolean agrees(CaseMemo other) {
         return model.equals(other.model)
                 && Arrays.equals(leaves, other.leaves)

@@ -6,10 +6,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** Replays one case, transition by transition, on its model: what is begun and ended; {@link Stops}, {@link Departures}. */
+/**
+ * Replays one case's transitions against its model. Handles starts and ends; see also {@link Stops} and
+ * {@link Departures}.
+ */
 final class CaseReplay {
 
-    /** Told of a case without moving it in its model. */
+    /** Transition types that do not move a case's tokens. */
     private static final Set<String> MOVE_NOTHING = Set.of(
             "entered",
             "delegated",
@@ -42,8 +45,7 @@ final class CaseReplay {
     private RecordNotes notes = new RecordNotes();
     private Optional<Step> last = Optional.empty();
     /**
-     * The entry from which on nothing can be judged: a model could not be had, a record not be read, or the judge itself
-     * failed.
+     * The first entry that cannot be checked, because of a missing model, an unreadable record or a checker failure.
      */
     private long seenUntil = Long.MAX_VALUE;
 
@@ -70,12 +72,12 @@ final class CaseReplay {
         return clocks;
     }
 
-    /** Nothing after this can be judged: neither what is lawful nor what is not, nor what is left out. */
+    /** Returns whether checking has stopped, for both deviations and omissions. */
     boolean isBlind() {
         return seenUntil < Long.MAX_VALUE;
     }
 
-    /** The case's record does not show what happened: nothing after it can be judged. */
+    /** Reports a record that does not disclose what happened. Nothing after it can be checked. */
     void unseen(long leaf, String code) {
         findings.add(Finding.Kind.NOT_JUDGED, leaf, -1, "", code, Map.of());
         blindFrom(leaf);
@@ -86,8 +88,8 @@ final class CaseReplay {
     }
 
     /**
-     * Judges the next transition. If that fails inside the judge, where the case stands is not known any more, and
-     * nothing of it from there on is judged; what was found before stays.
+     * Checks the next transition. If the checker itself fails, the case's position is lost and checking stops; earlier
+     * findings remain.
      */
     void apply(Step step) {
         try {
@@ -107,7 +109,7 @@ final class CaseReplay {
         }
     }
 
-    /** What is nested too deeply lies in what was read; other errors are of the machine, and stop the judge. */
+    /** Reports a failure. A stack overflow is caused by deeply nested input; other JVM errors stop the checker. */
     private void failed(Step step, Throwable failure) {
         findings.add(
                 Finding.Kind.NOT_JUDGED,
@@ -120,7 +122,7 @@ final class CaseReplay {
         toldToEnd(step);
     }
 
-    /** That a case which cannot be judged any more has ended, its record says; no certificate is due before. */
+    /** Trusts the record for the end of an uncheckable case, since its certificate is not due before then. */
     private void toldToEnd(Step step) {
         boolean end = step.type().equals("completed") || step.type().equals("cancelled");
         boolean whole = step.visit().isEmpty() && step.scope().isEmpty();
@@ -171,7 +173,7 @@ final class CaseReplay {
         }
     }
 
-    /** An engine transaction happens as a whole: what it began to do must be done at its end. */
+    /** Checks that the record is complete: a transaction is atomic, so it must finish what it started. */
     void endOfRecord() {
         if (!isBlind()) {
             try {
@@ -285,7 +287,7 @@ final class CaseReplay {
             findings.unjudged(step, id, "element-kind", Set.of());
         }
         if (node.get().compensates() && node.get().holdsOthers() && scope.frame) {
-            // the engine does not tell apart what happens in several of these
+            // the engine does not distinguish the events of multiple such instances
             findings.unjudged(step, id, "element-kind", Set.of());
             blindFrom(step.leaf());
             return Optional.empty();
@@ -300,7 +302,10 @@ final class CaseReplay {
         return Optional.of(visit);
     }
 
-    /** An instance belongs to the frame around it, like what compensates it; the frame, and all else, to what contains it in the model. */
+    /**
+     * Returns whether a node belongs to a scope. An instance and its compensation handler belong to their
+     * multi-instance body; the body and all other nodes belong to their parent in the model.
+     */
     private static boolean belongs(Node node, Scope scope, boolean frame) {
         return scope.frame
                 ? !frame && scope.node.id().equals(node.compensates() ? node.attachedTo() : node.id())

@@ -7,27 +7,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Where a case stands, as its records tell it. */
+/** The execution state of a case, derived from its records. */
 final class CaseState {
 
     private final Map<String, Scope> scopes = new HashMap<>();
     private final Map<String, Visit> visits = new HashMap<>();
-    /** Subprocesses that have ended and hold something that may yet be compensated. */
+    /** Ended subprocesses that contain activities that can still be compensated. */
     private final List<Scope> retired = new ArrayList<>();
 
     private Optional<Scope> root = Optional.empty();
-    /** Key of whoever filed it; empty if nobody is named. */
+    /** The applicant's key; empty if there is none. */
     String applicant = "";
 
     boolean ended;
     Optional<Instant> endedAt = Optional.empty();
-    /** From when on its data are kept; whoever records the end chooses this by a minute at most. */
+    /** The start of the retention period. The node that records the end can shift it by at most a minute. */
     Optional<Instant> keptFrom = Optional.empty();
 
-    /** Until when a told deadline is a clock for it. */
+    /** The time until which a recorded deadline counts as a running clock. */
     Optional<Instant> dueUntil = Optional.empty();
 
-    /** Who acted in entries that deviate, by their keys. */
+    /** The actor key of each deviating entry. */
     final Map<Long, String> deviators = new HashMap<>();
 
     Optional<Scope> root() {
@@ -38,14 +38,14 @@ final class CaseState {
         return Optional.ofNullable(scopes.get(tag));
     }
 
-    /** The process that this step says has ended. */
+    /** Returns the process that this step ends, if any. */
     Optional<Scope> process(Step step) {
         return scope(step.visit())
                 .filter(scope ->
                         scope.node.is(Node.Kind.PROCESS) && scope.node.id().equals(step.element()));
     }
 
-    /** The case is over. */
+    /** Marks the case as ended. */
     void end(Step step) {
         ended = true;
         endedAt = Optional.of(step.at());
@@ -60,7 +60,7 @@ final class CaseState {
         return List.copyOf(scopes.values());
     }
 
-    /** Open visits that let compensation handlers begin. */
+    /** Returns whether an open activity instance allows compensation handlers to start. */
     boolean compensates() {
         return visits.values().stream().anyMatch(open -> open.node.compensatesOthers());
     }
@@ -85,13 +85,13 @@ final class CaseState {
                     visit.scope.model,
                     visit.scope.ref,
                     visit.since);
-            inside.begun = visit.hollow && !visit.frame; // its own start event is not what begins it
+            inside.begun = visit.hollow && !visit.frame; // started manually, not by its own start event
             visit.inside = Optional.of(inside);
             scopes.put(visit.tag, inside);
         }
     }
 
-    /** A visit is in this scope from now on, also if what was around it has gone. */
+    /** Moves an activity instance into a scope, even if its previous scope has been closed. */
     void move(Visit visit, Scope scope) {
         visit.scope.visits.remove(visit);
         visit.scope = scope;
@@ -102,7 +102,7 @@ final class CaseState {
         visit.inside.ifPresent(inside -> scopes.put(inside.tag, inside));
     }
 
-    /** Ends a visit; what was done inside it may still be compensated. */
+    /** Ends an activity instance. Work completed inside it can still be compensated. */
     void end(Visit visit) {
         visit.inside.filter(inside -> !inside.done.isEmpty()).ifPresent(inside -> {
             inside.told = true;
@@ -111,7 +111,7 @@ final class CaseState {
         close(visit);
     }
 
-    /** The ended subprocess that now compensates itself, from now on known by this tag as well. */
+    /** Finds the ended subprocess that is now compensating itself and registers it under this tag too. */
     Optional<Scope> reviveWhole(String tag, String element) {
         Optional<Scope> found = retired.stream()
                 .filter(scope -> scope.node.id().equals(element)
@@ -124,7 +124,7 @@ final class CaseState {
         return found;
     }
 
-    /** The ended subprocess in which this handler has something to undo, from now on known by this tag as well. */
+    /** Finds the ended subprocess that this handler compensates and registers it under this tag too. */
     Optional<Scope> revive(String tag, String handler) {
         Optional<Scope> found = retired.stream()
                 .filter(scope -> scope.model
@@ -137,9 +137,9 @@ final class CaseState {
     }
 
     /**
-     * What ended subprocesses and several instances within this scope hold that was not compensated.
+     * Returns the uncompensated activities of ended subprocesses and multi-instance bodies in this scope.
      *
-     * @param only the element that is compensated; empty for all
+     * @param only the element being compensated; empty for all
      */
     List<String> uncompensated(Scope scope, String only) {
         return retired.stream()
@@ -150,7 +150,7 @@ final class CaseState {
                 .toList();
     }
 
-    /** What is not done yet as a whole is not compensated, though some of it is done. */
+    /** Returns whether an enclosing activity is still open, in which case its finished parts are not compensated. */
     private boolean isInsideOpen(Scope ended, Scope ancestor) {
         Optional<Scope> at = ended.outer();
         while (at.isPresent() && at.get() != ancestor) {

@@ -16,20 +16,20 @@ import org.chancery.ledger.JudgeMemory;
 import org.chancery.ledger.LedgerException;
 
 /**
- * The cases of a log. Without a memory all stay here; with one, those that were told of lately, and of the others it
- * holds a {@link CaseMemo}. A case of which something is told again is followed again, from its first entry on, and what
- * is found so must be what was found before: whatever was put by is checked where it is used.
+ * Holds the cases of a log. Without a state store, all stay in memory. With one, only recently active cases do, and the
+ * others are stored as a {@link CaseMemo}. When an evicted case gets a new entry it is replayed from the start and must
+ * produce the stored result, so persisted state is verified whenever it is used.
  */
 final class Cases {
 
     private static final String PREFIX = "case ";
 
-    /** Whoever has a case on the screen asks for it again and again. */
+    /** A case that is open in the UI is queried repeatedly. */
     private static final int LOOKED_AT = 8;
 
     private final Function<String, Following> begin;
     private final Map<String, Kept> present;
-    /** Followed again for somebody who asked, and as it was then. */
+    /** Cases replayed for a query, as of that query. */
     private final Map<String, Kept> lookedAt = new Lately<>(LOOKED_AT);
 
     private final Optional<JudgeMemory> memory;
@@ -49,8 +49,8 @@ final class Cases {
     }
 
     /**
-     * @param begin begins a case
-     * @param most how many cases stay here when there is a memory for the others
+     * @param begin creates the tracker for a case
+     * @param most the number of cases held in memory if there is a store
      */
     Cases(Function<String, Following> begin, Optional<JudgeMemory> memory, int most) {
         this.begin = begin;
@@ -60,10 +60,10 @@ final class Cases {
     }
 
     /**
-     * The case, followed as far as it was told of; one that begins now if there is none.
+     * Returns the up-to-date tracker for a case, or a new one if the case is unknown.
      *
-     * @throws LedgerException if what it takes cannot be had now
-     * @throws JudgeMemory.Contradicted if it is not what it was
+     * @throws LedgerException if the required data is currently unavailable
+     * @throws JudgeMemory.Contradicted if the replay does not match the stored summary
      */
     Following open(String name) {
         Kept known = present.get(name);
@@ -94,7 +94,7 @@ final class Cases {
         return again;
     }
 
-    /** This entry tells of these cases. */
+    /** Starts processing an entry that affects these cases. */
     void begin(Collection<Following> cases, long leaf, byte[] entry) {
         for (Following one : cases) {
             Kept kept = present.computeIfAbsent(one.name(), name -> new Kept(one));
@@ -106,7 +106,7 @@ final class Cases {
         }
     }
 
-    /** This entry is over: cases told of less lately need not stay. */
+    /** Finishes an entry and evicts the least recently used cases. */
     void end(long leaf) {
         Iterator<Kept> all = present.values().iterator();
         while (memory.isPresent() && present.size() > most) {
@@ -118,7 +118,7 @@ final class Cases {
         }
     }
 
-    /** What cannot be put by now stays here. */
+    /** Returns false if the case cannot be persisted now, so that it stays in memory. */
     private boolean isPutBy(Kept kept) {
         try {
             put(kept);
@@ -138,13 +138,13 @@ final class Cases {
         }
     }
 
-    /** Puts by all; those that have ended need not stay. */
+    /** Persists all cases and evicts those that have ended. */
     void putBy() {
         present.values().forEach(this::put);
         present.values().removeIf(kept -> kept.following.hasEnded());
     }
 
-    /** A digest of one entry after the other: what was shown once cannot be shown otherwise later. */
+    /** Extends a hash chain over entries, so that an entry cannot later be served with different content. */
     static byte[] chain(byte[] before, long leaf, byte[] entry) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
@@ -157,9 +157,9 @@ final class Cases {
     }
 
     /**
-     * What there is to say of a case so far; empty if nothing was told of it. Changes nothing here.
+     * Returns a case's result so far without changing its state; empty if the case is unknown.
      *
-     * @param omissions what has not happened in it although it should
+     * @param omissions finds what should have happened in the case but has not
      */
     Optional<CaseJudgement> judgement(String name, Function<Following, List<Finding>> omissions) {
         if (present.containsKey(name)) {
@@ -180,7 +180,7 @@ final class Cases {
         return known;
     }
 
-    /** @throws IllegalStateException if there is a memory: not all are here */
+    /** @throws IllegalStateException if there is a store, because not all cases are in memory */
     List<CaseJudgement> all(Function<Following, List<Finding>> omissions) {
         if (memory.isPresent()) {
             throw new IllegalStateException("not all cases are in memory");

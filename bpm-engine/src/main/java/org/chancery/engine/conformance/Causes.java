@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** Why an element may begin: BPMN 2.0 chapter 13, one rule for each way in. */
+/** Determines why an element may start, with one rule per kind of activation (BPMN 2.0 chapter 13). */
 final class Causes {
 
     /**
-     * The flow whose token it took, if it came on one, and since when it has waited.
+     * The flow whose token was consumed, if any, and the time since which the element has waited.
      *
-     * @param around whether it was begun by hand, for something inside it
+     * @param around whether it was started manually to enclose another element
      */
     record Cause(String via, Instant since, boolean around) {
 
@@ -36,7 +36,7 @@ final class Causes {
         this.findings = findings;
     }
 
-    /** Finds the cause and uses it up; without one, says so and takes the nearest token, so that the rest can be judged. */
+    /** Finds and consumes the cause. If there is none, reports it and takes the nearest token to continue checking. */
     Cause of(Step step, Scope scope, Node node) {
         Optional<Intervention.Begin> byHand = notes.interventions.stream()
                 .flatMap(one -> one.begins(scope, node).stream())
@@ -100,7 +100,7 @@ final class Causes {
         return Optional.of(new Cause("", open.getFirst().since));
     }
 
-    /** An event that stops nothing comes, perhaps again: whether it may, and at this time. */
+    /** Counts an occurrence of a non-interrupting event, checks its timing and returns whether it is allowed. */
     private boolean comes(Step step, Node node, Node event, Instant since, Scope scope, Map<String, Coming> came) {
         int time = came.merge(node.id(), Coming.NEVER.again(step.begun()), (before, now) -> before.again(now.last()))
                 .times();
@@ -135,7 +135,7 @@ final class Causes {
         return Optional.of(new Cause("", step.begun()));
     }
 
-    /** What an earlier record stopped for this event: whether the event could come was asked then. */
+    /** Consumes an interruption that an earlier record made for this event, which was checked at that time. */
     private Optional<Scope.Awaited> awaited(Step step, Scope scope, Node event) {
         Optional<Scope.Awaited> before = scope.awaited(event);
         before.ifPresent(found -> found.objections()
@@ -149,7 +149,7 @@ final class Causes {
         clocks.came(timer, before.since(), scope, 1);
     }
 
-    /** A subprocess that was done compensates itself, once, in its own way. */
+    /** A completed subprocess may run its own compensation event subprocess once. */
     private Optional<Cause> compensating(Step step, Scope scope, Node node) {
         boolean asked = state.compensates() || notes.compensated;
         if (!asked || !scope.done.containsKey(node.id())) {
@@ -160,7 +160,7 @@ final class Causes {
         return Optional.of(new Cause("", step.begun()));
     }
 
-    /** A handler begins while something compensates, once for each time its activity was done. */
+    /** A handler may start during compensation, once for each completion of its activity. */
     private Optional<Cause> compensation(Step step, Scope scope, Node node) {
         boolean asked = state.compensates() || notes.compensated;
         if (!asked || !scope.done.containsKey(node.attachedTo())) {
@@ -170,7 +170,7 @@ final class Causes {
         return Optional.of(new Cause("", step.begun()));
     }
 
-    /** The event that an event-based gateway waited for stops the gateway. */
+    /** An event after an event-based gateway must cancel the gateway. */
     private Optional<Cause> behindGateway(Step step, Scope scope, Node node) {
         for (Node.Flow flow : node.in()) {
             Optional<Node> gateway = scope.model.node(flow.source()).filter(at -> at.is(Kind.EVENT_GATEWAY));
@@ -192,7 +192,7 @@ final class Causes {
         return Optional.empty();
     }
 
-    /** A token on an incoming flow; a join takes one from a flow it has none of. */
+    /** Consumes a token from an incoming flow. A join prefers a flow that it has no token from yet. */
     private Optional<Cause> token(Step step, Scope scope, Node node) {
         List<Scope.Token> waiting = scope.tokens.stream()
                 .filter(token -> token.target.id().equals(node.id()))

@@ -16,22 +16,22 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.chancery.engine.conformance.Node.Trigger;
 
-/** When timers and conditions may fire. Dates are ISO 8601, as BPMN's timer definitions have them. */
+/** Checks when timers and conditional events may fire. Dates are ISO 8601, as in BPMN timer definitions. */
 final class Clocks {
 
-    /** A transition that names no time of its own happened within a second of its record's, and so did its begin. */
+    /** A transition without its own time is within a second of its record's time, and so was its start. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
 
     private static final Pattern VARIABLE = Pattern.compile("[#$]\\{\\s*([A-Za-z_]\\w*)\\s*}");
 
-    /** Clocks of a group's members differ by less. */
+    /** Upper bound for clock skew between cluster members. */
     private static final Duration DIFFERENCE = Duration.ofMinutes(15);
 
     private static final Pattern REPEATED = Pattern.compile("R(\\d{0,9})/(.*)");
 
     private final Feel feel;
     private final Findings findings;
-    /** Of the timers that have fired, the one that was due last. */
+    /** The fired timer with the latest due date. */
     private Optional<Fired> fired = Optional.empty();
 
     private record Fired(Node timer, Instant due) {}
@@ -41,17 +41,17 @@ final class Clocks {
         this.findings = findings;
     }
 
-    /** Checks that what an event waited for is there. */
+    /** Checks that an event's timer was due or its condition was met. */
     void check(Step step, Node node, Instant since, Scope scope) {
         check(step, node, since, scope, 1);
     }
 
-    /** @param time 1 if the event comes for the first time, 2 if it comes again */
+    /** @param time the occurrence number, starting at 1 */
     void check(Step step, Node node, Instant since, Scope scope, int time) {
         objection(step, node, since, scope, time).ifPresentOrElse(findings::add, () -> came(node, since, scope, time));
     }
 
-    /** An event to which nothing was to be objected has come. */
+    /** Records a valid occurrence of an event. */
     void came(Node node, Instant since, Scope scope, int time) {
         if (node.triggeredBy(Trigger.TIMER)) {
             dues(node, since, scope, time)
@@ -62,7 +62,7 @@ final class Clocks {
         }
     }
 
-    /** A record tells what time it is: what fired and is not due even now fired too early, whatever was told then. */
+    /** Reports a timer that has fired but is still not due at this record's time, whatever time was claimed then. */
     void passes(Step step) {
         fired.filter(one -> step.recorded().isBefore(one.due().minus(DIFFERENCE)))
                 .ifPresent(one -> {
@@ -71,7 +71,7 @@ final class Clocks {
                 });
     }
 
-    /** Whether an event that stops nothing may come so many times: a timer once, or as often as it repeats. */
+    /** Returns whether a non-interrupting event may occur this often: a timer once, or up to its repeat count. */
     boolean mayCome(Node node, Scope scope, int time) {
         if (time == 1 || !node.triggeredBy(Trigger.TIMER)) {
             return true;
@@ -84,7 +84,7 @@ final class Clocks {
         return !text.startsWith("P") && moment(text, Instant.EPOCH, 1).isEmpty();
     }
 
-    /** What is to be said against an event that comes at this step; nothing if what it waited for is there. */
+    /** Returns the finding for an event occurring at this step; empty if it was due or its condition was met. */
     Optional<Finding> objection(Step step, Node node, Instant since, Scope scope) {
         return objection(step, node, since, scope, 1);
     }
@@ -123,7 +123,7 @@ final class Clocks {
                 : Optional.empty();
     }
 
-    /** One that ran when its case went over to another model keeps its time, or begins anew there. */
+    /** Returns the possible due dates. A timer running during a migration either retains its date or restarts. */
     private static Stream<Instant> dues(Node node, Instant since, Scope scope, int time) {
         Stream<Instant> own = due(node, since, scope, time).stream();
         return scope.carried
@@ -136,19 +136,19 @@ final class Clocks {
                 .orElse(own);
     }
 
-    /** When a timer that has come so often fires next; empty if it does not, or if public facts do not tell. */
+    /** Returns when a timer fires next; empty if it does not or public facts do not determine it. */
     Optional<Instant> next(Node node, Instant since, Scope scope, Coming so) {
         if (so.times() == 0) {
             return dues(node, since, scope, 1).max(Comparator.naturalOrder());
         }
         return due(node, since, scope, so.times() + 1)
-                // what an engine slept through it does not make up for
+                // the engine does not catch up on missed occurrences
                 .flatMap(due -> due.isAfter(so.last()) ? Optional.of(due) : due(node, so.last(), scope, 1))
                 .filter(due ->
                         end(node, since, scope).filter(end -> end.isBefore(due)).isEmpty());
     }
 
-    /** When a timer that repeats so many times fires last; empty if it always goes on. */
+    /** Returns the last due date of a timer with a repeat count; empty if it is unbounded. */
     private static Optional<Instant> end(Node node, Instant since, Scope scope) {
         return text(node, scope)
                 .map(REPEATED::matcher)
@@ -156,7 +156,7 @@ final class Clocks {
                 .flatMap(repeated -> moment(repeated.group(), since, Integer.parseInt(repeated.group(1))));
     }
 
-    /** The latest date among told values; empty if there is none. */
+    /** Returns the latest date among the recorded values, if any. */
     static Optional<Instant> latest(Collection<Object> told) {
         return told.stream()
                 .filter(String.class::isInstance)
@@ -169,7 +169,7 @@ final class Clocks {
         return text(node, scope).flatMap(text -> moment(text, since, time));
     }
 
-    /** What the timer's definition says; empty if that is not public. */
+    /** Returns the timer's definition; empty if it is not public. */
     private static Optional<String> text(Node node, Scope scope) {
         return variable(node).isEmpty()
                 ? Optional.of(node.event().detail())
@@ -184,7 +184,7 @@ final class Clocks {
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
-    /** When it is due for the first, second … time; empty if this judge cannot read it. */
+    /** Returns the due date of the given occurrence; empty if the format is unsupported. */
     private static Optional<Instant> moment(String text, Instant since, int time) {
         try {
             Matcher repeated = REPEATED.matcher(text);

@@ -3,10 +3,10 @@ package org.chancery.engine.conformance;
 import java.time.Instant;
 
 /**
- * How an event that stops nothing has come so far.
+ * The occurrences of a non-interrupting event so far.
  *
- * @param times how often
- * @param last when it came last
+ * @param times the number of occurrences
+ * @param last the time of the latest one
  */
 record Coming(int times, Instant last) {
 

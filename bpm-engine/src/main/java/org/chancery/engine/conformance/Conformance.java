@@ -12,10 +12,7 @@ import java.util.Set;
 import org.chancery.ledger.JudgeMemory;
 import org.chancery.ledger.LedgerException;
 
-/**
- * Follows a log, record by record in its order, and judges every case on it. Reads public parts only. Not for several
- * threads at once.
- */
+/** Reads a log's records in order and checks every case for conformance. Uses only public parts. Not thread-safe. */
 public final class Conformance {
 
     private final Library library;
@@ -28,26 +25,26 @@ public final class Conformance {
     private final TenancyErasures tenancies = new TenancyErasures();
     private final InstantSource clock;
     private final List<Finding> unreadable = new ArrayList<>();
-    /** Cases that have ended and were told of since {@link #ended} was asked. */
+    /** Ended cases with new records since the last call to {@link #ended}. */
     private final Set<String> ended = new LinkedHashSet<>();
 
     private long next;
 
-    /** One that holds all cases in memory, and takes the log's word for what time it is. */
+    /** Creates a checker that holds all cases in memory and trusts the log's timestamps. */
     public Conformance(ModelTexts texts) {
         this(texts, () -> Instant.MAX);
     }
 
     /**
-     * One that holds all cases in memory.
+     * Creates a checker that holds all cases in memory.
      *
-     * @param clock of whoever judges: it is not later than this, whatever times records tell
+     * @param clock the checker's clock, an upper bound on the current time regardless of record timestamps
      */
     public Conformance(ModelTexts texts, InstantSource clock) {
         this(texts, clock, Optional.empty(), Integer.MAX_VALUE);
     }
 
-    /** @param most how many cases stay in memory if there is another one for those that were told of less lately */
+    /** @param most the number of cases held in memory if there is a store for less recent ones */
     Conformance(ModelTexts texts, InstantSource clock, Optional<JudgeMemory> memory, int most) {
         this.clock = clock;
         library = new Library(
@@ -58,7 +55,7 @@ public final class Conformance {
                 most);
     }
 
-    /** The cases that a record is about, by their pseudonyms, as far as it can be read. */
+    /** Returns the pseudonyms of the cases in a record, as far as it can be parsed. */
     public static Set<String> casesIn(long leaf, byte[] publicPart) {
         try {
             Set<String> cases = new LinkedHashSet<>();
@@ -72,12 +69,12 @@ public final class Conformance {
         }
     }
 
-    /** Whether a model that could not be had when it was needed can be had now. */
+    /** Returns whether a model that was missing when needed has since become available. */
     boolean couldSeeMore() {
         return library.foundSince();
     }
 
-    /** Index of the record that is to be read next. */
+    /** Returns the index of the next record to read. */
     public long next() {
         return next;
     }
@@ -86,9 +83,9 @@ public final class Conformance {
      * Reads the next record.
      *
      * @param leaf its index, which must be {@link #next}
-     * @return what was found in it that is not lawful
-     * @throws LedgerException if a case that it tells of cannot be had from the memory now; it is not read then
-     * @throws JudgeMemory.Contradicted if a case is not as it was put by
+     * @return the record's findings
+     * @throws LedgerException if one of its cases cannot be loaded from the store now; the record is not consumed
+     * @throws JudgeMemory.Contradicted if a case does not match its stored summary
      */
     public List<Finding> read(long leaf, byte[] publicPart) {
         if (leaf != next) {
@@ -134,7 +131,7 @@ public final class Conformance {
         return found;
     }
 
-    /** Something happened in these cases, or in none that can be named, and the record does not show what. */
+    /** Reports a record that does not disclose what happened, for each of its cases or without a case. */
     private List<Finding> unseen(long leaf, String code, Map<String, Following> concerned) {
         if (concerned.isEmpty()) {
             Finding finding = new Finding(Finding.Kind.NOT_JUDGED, "", leaf, -1, "", code, Map.of());
@@ -146,24 +143,24 @@ public final class Conformance {
                 .toList();
     }
 
-    /** What there is to say of one case so far; empty if no record is about it. */
+    /** Returns a case's result so far; empty if it has no records. */
     public Optional<CaseJudgement> of(String caseName) {
         return cases.judgement(caseName, this::omissions);
     }
 
     /**
-     * What there is to say of every case so far, in the order in which they began.
+     * Returns every case's result so far, in start order.
      *
-     * @throws IllegalStateException if not all are in memory
+     * @throws IllegalStateException if not all cases are in memory
      */
     public List<CaseJudgement> all() {
         return cases.all(this::omissions);
     }
 
     /**
-     * Of cases that have ended: all when asked the first time, then those that records read since have told of.
+     * Returns results for ended cases: initially all of them, then those with new records since.
      *
-     * @param most how many at a time; the others the next time
+     * @param most the maximum per call; the rest are returned by later calls
      */
     List<CaseJudgement> ended(int most) {
         List<String> names = ended.stream().limit(most).toList();
@@ -173,12 +170,12 @@ public final class Conformance {
         return judgements;
     }
 
-    /** Records of no single case that could not be judged. */
+    /** Returns the findings for uncheckable records that belong to no single case. */
     public List<Finding> unreadable() {
         return List.copyOf(unreadable);
     }
 
-    /** Puts all cases by, and gives what else another one must know to go on. */
+    /** Persists all cases and returns the remaining state that another instance needs to resume. */
     byte[] putBy() {
         cases.putBy();
         PackedOut out = new PackedOut().number(next).findings(unreadable);
@@ -191,7 +188,7 @@ public final class Conformance {
         return out.texts(library.missing()).bytes();
     }
 
-    /** Goes on where another one put by, with the same memory. */
+    /** Resumes from another instance's snapshot. The store must be the same. */
     void goOn(byte[] rest) {
         PackedIn in = new PackedIn(rest);
         next = in.number();
@@ -205,13 +202,13 @@ public final class Conformance {
         library.missed(in.texts());
     }
 
-    /** The time of the log's newest entry; one from the future makes nothing overdue. */
+    /** Returns the latest entry's time, capped by the clock so that a future timestamp makes nothing overdue. */
     private Instant now() {
         Instant now = clock.instant();
         return times.newest().isBefore(now) ? times.newest() : now;
     }
 
-    /** Of a case that is not judged any more nobody knows what it waits for. */
+    /** Finds omissions. An uncheckable case has none, because its position is unknown. */
     private List<Finding> omissions(Following following) {
         CaseReplay replay = following.replay();
         if (replay.isBlind()) {

@@ -5,27 +5,30 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Deployments that say they were made at a time to come, as the entries after them tell: or a new version could be kept
- * from ever being the newest. So that a case may be followed again later, what was told after a step does not count for
- * it.
+ * Detects deployments whose timestamps are in the future according to later entries. Otherwise postdating could stop a
+ * new version from ever counting as the latest. Entries after a step do not affect that step, so a later replay gives
+ * the same result.
  */
 final class DatedAhead {
 
-    /** @param entries that told a time since */
+    /** @param entries the number of timestamped entries since the deployment */
     private record Young(Instant at, int entries) {}
 
-    /** @param from entry from which on it is known */
+    /** @param from the first entry at which the correction is known */
     private record Contradicted(long from, Instant at) {}
 
     private final Map<Long, Young> young = new LinkedHashMap<>();
     private final Map<Long, Contradicted> contradicted = new LinkedHashMap<>();
 
-    /** An entry tells of a deployment at this time. */
+    /** Registers a deployment entry and its claimed time. */
     void deployed(long leaf, Instant at) {
         young.putIfAbsent(leaf, new Young(at, 0));
     }
 
-    /** An entry that tells a time, and the median with it. Once none of the entries that it is of is older, it counts. */
+    /**
+     * Observes a timestamped entry and the resulting median, which applies once its whole window follows the
+     * deployment.
+     */
     void passes(long leaf, Instant median) {
         if (young.isEmpty()) {
             return;
@@ -40,7 +43,7 @@ final class DatedAhead {
         });
     }
 
-    /** When the deployment of this entry was made at the latest, as far as it was known at this step. */
+    /** Returns the latest possible time of a deployment, as known at this step. */
     Instant of(long deployment, Instant at, Step step) {
         Contradicted known = contradicted.get(deployment);
         return known != null && known.from() <= step.leaf() && known.at().isBefore(at) ? known.at() : at;

@@ -11,12 +11,12 @@ import org.operaton.bpm.model.dmn.Dmn;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
 /**
- * A decision of a DMN file: a table, or a literal expression.
+ * A decision in a DMN file: a table or a literal expression.
  *
- * @param required ids of the decisions it rests on
- * @param policy hit policy, as written; empty if it is no table
- * @param aggregation of COLLECT: SUM, MIN, MAX, COUNT or empty
- * @param literal the expression, if it is decided by one; the only output is then its result
+ * @param required ids of its required decisions
+ * @param policy the hit policy as written; empty if it is not a table
+ * @param aggregation the COLLECT aggregator: SUM, MIN, MAX, COUNT or empty
+ * @param literal the literal expression, if any; its result is then the only output
  */
 public record Decision(
         String id,
@@ -28,14 +28,14 @@ public record Decision(
         List<Row> rows,
         Optional<Expression> literal) {
 
-    /** A column of questions: what is asked, and the name that records give it. */
+    /** An input column, with its expression and the label used in records. */
     public record Input(String id, String label, Expression expression, String type) {}
 
     public record Output(String id, String name) {}
 
     public record Row(String id, List<Expression> conditions, List<Expression> answers) {}
 
-    /** As records name an input: by its label, unless it has none of its own. */
+    /** Returns an input's name in records: its label if present and unique, otherwise its id. */
     public String recordedName(Input input) {
         long sameLabel = inputs.stream()
                 .filter(other -> other.label().equals(input.label()))
@@ -43,7 +43,7 @@ public record Decision(
         return input.label().isEmpty() || sameLabel > 1 ? input.id() : input.label();
     }
 
-    /** Decisions by id. */
+    /** Parses a file and returns its decisions by id. */
     public static Map<String, Decision> read(byte[] dmn) {
         DomElement root = Dmn.readModelFromStream(new ByteArrayInputStream(dmn))
                 .getDocument()
@@ -110,7 +110,7 @@ public record Decision(
                 Dom.children(rule, "outputEntry").map(Decision::expression).toList());
     }
 
-    /** FEEL is the language of DMN 1.3 unless another is named. */
+    /** Parses an expression. DMN 1.3 defaults to FEEL if no language is given. */
     private static Expression expression(DomElement at) {
         String language = Dom.attribute(at, "expressionLanguage");
         return new Expression(Dom.child(at, "text").map(Dom::text).orElse(""), language.isEmpty() ? "feel" : language);

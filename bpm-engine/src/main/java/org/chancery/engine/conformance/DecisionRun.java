@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Evaluates a decision again, from the inputs that a record tells (DMN 1.3 chapter 8.2.11, hit policies). */
+/** Re-evaluates a decision from its recorded inputs (DMN 1.3 chapter 8.2.11, hit policies). */
 public final class DecisionRun {
 
-    /** A row that applies, with its answers by name. */
+    /** A matched rule with its outputs by name. */
     public record Hit(String row, Map<String, Truth> answers) {}
 
     /**
-     * @param hits rows that apply, as far as known
-     * @param doubtful ids of rows of which it is not known whether they apply
-     * @param missing names of inputs that were asked for and are withheld
+     * @param hits the rules known to match
+     * @param doubtful ids of the rules that may or may not match
+     * @param missing names of the required inputs that are withheld
      */
     public record Outcome(List<Hit> hits, Set<String> doubtful, Set<String> missing, String reason) {
         public boolean known() {
@@ -32,7 +32,7 @@ public final class DecisionRun {
     private final Map<String, Truth> inputs;
     private final Facts facts;
 
-    /** @param inputs value or reason by id of the input column */
+    /** @param inputs each input's value, or the reason it is unknown, by column id */
     public DecisionRun(Feel feel, Decision decision, Map<String, Truth> inputs, Facts facts) {
         this.feel = feel;
         this.decision = decision;
@@ -69,7 +69,7 @@ public final class DecisionRun {
         return new Outcome(List.copyOf(hits), doubtful, missing, reason);
     }
 
-    /** One condition that is not met settles it, whatever the others ask. */
+    /** Tests a rule. One false condition decides the result, even if others are unknown. */
     private Truth applies(Decision.Row row) {
         Truth doubt = Truth.of(true);
         for (int i = 0; i < row.conditions().size(); i++) {
@@ -99,7 +99,7 @@ public final class DecisionRun {
         Map<String, Truth> answers = new LinkedHashMap<>();
         for (int i = 0; i < decision.outputs().size(); i++) {
             Expression answer = row.answers().get(i);
-            if (!answer.text().isBlank()) { // what a row leaves open is no answer, not even an empty one
+            if (!answer.text().isBlank()) { // a blank cell produces no output, not a null output
                 answers.put(decision.outputs().get(i).name(), feelOnly(answer, text -> feel.evaluate(text, facts)));
             }
         }
@@ -114,7 +114,7 @@ public final class DecisionRun {
         return expression.isFeel() ? computing.compute(expression.text()) : Truth.unknown("language");
     }
 
-    /** What the decision answers under one name: the aggregate, the only answer, or all of them. */
+    /** Returns one output of the decision: the aggregate, the single value or the list of values. */
     public Truth answer(Outcome outcome, String name) {
         List<Truth> all = outcome.hits().stream()
                 .flatMap(hit -> Stream.ofNullable(hit.answers().get(name)))
@@ -132,8 +132,8 @@ public final class DecisionRun {
     }
 
     /**
-     * What decisions that come after this one in the same evaluation get to know of it. Where no row answers, they read
-     * whatever had the output's name before.
+     * Returns the outputs visible to later decisions in the same evaluation. If no rule sets an output, they see the
+     * previous value of that name.
      */
     public Map<String, Truth> passedOn(Outcome outcome) {
         Map<String, Truth> answers = new HashMap<>();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** Flows on which an element is left: told with the end of its visit, or by themselves later. */
+/** Tracks the flows that leave an element, whether recorded with its end or separately afterwards. */
 final class Departures {
 
     private final CaseState state;
@@ -21,7 +21,7 @@ final class Departures {
         this.findings = findings;
     }
 
-    /** A visit has ended, and what its end tells of. */
+    /** Processes the flows recorded with the end of an activity instance. */
     void left(Step step, Visit visit) {
         Scope scope = visit.scope;
         Node node = visit.node;
@@ -44,7 +44,7 @@ final class Departures {
         }
     }
 
-    /** A flow that no visit's end tells of: behind an asynchronous end, or behind a link. */
+    /** Processes a separately recorded flow, which follows an asynchronous end or a link event. */
     void taken(Step step) {
         Optional<Scope> scope = state.scope(step.scope());
         Optional<Node> from = scope.flatMap(found -> found.model.node(step.from()));

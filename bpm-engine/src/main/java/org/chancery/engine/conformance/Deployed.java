@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where the log tells of each model and decision first: that it is deployed, or of a case under it although it was not.
- * So that a case may be replayed again later, what was told after a step does not count for it.
+ * Tracks where each process and decision first appears in the log: its deployment, or a case that uses it without one.
+ * Entries after a step do not affect that step, so a later replay gives the same result.
  */
 final class Deployed {
 
@@ -67,7 +67,7 @@ final class Deployed {
 
     private final Versions processes = new Versions();
     private final Versions decisions = new Versions();
-    /** Models of cases that nobody had deployed: said once. */
+    /** Models that cases used without a deployment. Each is reported once. */
     private final Versions assumed = new Versions();
 
     private final DatedAhead ahead = new DatedAhead();
@@ -76,14 +76,14 @@ final class Deployed {
         return new Place(step.leaf(), step.number(), step.at());
     }
 
-    /** An entry, after which the log tells that it is this late. */
+    /** Observes an entry and the log's median time after it. */
     void passes(long leaf, Instant median) {
         ahead.passes(leaf, median);
     }
 
-    /** A step that tells of a deployment. */
+    /** Registers a deployment step. */
     void told(Step step) {
-        ahead.deployed(step.leaf(), step.recorded()); // each of its steps may tell another time
+        ahead.deployed(step.leaf(), step.recorded()); // use the record's time, since each step may claim a different one
         step.model().filter(model -> !model.key().isEmpty()).ifPresent(model -> processes.told(model, place(step)));
         String decision = step.text("decision");
         step.model()
@@ -92,7 +92,7 @@ final class Deployed {
                 .ifPresent(model -> decisions.told(model, place(step)));
     }
 
-    /** A case goes on under this model, which was not deployed. */
+    /** Treats an undeployed model as known from this step on. */
     void assume(ModelRef model, Step step) {
         assumed.told(model, place(step));
     }
@@ -105,24 +105,24 @@ final class Deployed {
         return decisions.isKnown(decision, step);
     }
 
-    /** Whether a newer version of this process had been deployed when a case began under it. */
+    /** Returns whether a newer version of the process was already deployed when a case started under it. */
     boolean isSuperseded(ModelRef model, Step step) {
         return processes.isKnown(model, step) && !processes.isNewest(model, step, ahead);
     }
 
-    /** Whether an element of the caller's model that asks a decision by this binding gets this one; empty if nobody can tell. */
+    /** Returns whether the caller's binding resolves to this decision; empty if that cannot be determined. */
     Optional<Boolean> asks(Node.Binding binding, ModelRef caller, ModelRef decision, Step step) {
         return fits(decisions, binding, caller, decision, step);
     }
 
-    /** Whether a call activity of the caller's model with this binding calls this model; empty if nobody can tell. */
+    /** Returns whether a call activity's binding resolves to this model; empty if that cannot be determined. */
     Optional<Boolean> calls(Node.Binding binding, ModelRef caller, ModelRef called, Step step) {
         return processes.isKnown(called, step)
                 ? fits(processes, binding, caller, called, step)
-                : Optional.of(true); // said where that case begins
+                : Optional.of(true); // an undeployed model is reported where it starts
     }
 
-    /** Without a binding the newest is meant; what a tag or a computed version means, nobody can tell here. */
+    /** Checks a binding. The default is the latest version; tags and computed versions cannot be checked. */
     private Optional<Boolean> fits(Versions all, Node.Binding binding, ModelRef caller, ModelRef told, Step step) {
         return switch (binding.kind()) {
             case "deployment" -> {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
-/** Reads elements of a model file as the model API holds them. */
+/** Reads elements of a model file through the model API's DOM. */
 public final class Dom {
 
     private static final List<String> EXTENSIONS = List.of(
@@ -25,12 +25,12 @@ public final class Dom {
         return children(element, localName).findFirst();
     }
 
-    /** Empty if there is no such attribute. */
+    /** Returns an attribute, or an empty string if it is missing. */
     public static String attribute(DomElement element, String name) {
         return Optional.ofNullable(element.getAttribute(name)).orElse("").strip();
     }
 
-    /** An attribute of the engine's extension namespace; empty if there is none. */
+    /** Returns an attribute in the engine's extension namespace, or an empty string if it is missing. */
     public static String extension(DomElement element, String name) {
         return EXTENSIONS.stream()
                 .map(namespace -> element.getAttribute(namespace, name))
@@ -48,7 +48,7 @@ public final class Dom {
         return Optional.ofNullable(element.getTextContent()).orElse("").strip();
     }
 
-    /** The extension element of this name, wherever below {@code extensionElements}. */
+    /** Returns the elements with this name at any depth below {@code extensionElements}. */
     public static Stream<DomElement> extensions(DomElement element, String localName) {
         return children(element, "extensionElements").flatMap(all -> below(all, localName));
     }

@@ -6,12 +6,12 @@ import java.util.TreeSet;
 import org.chancery.engine.conformance.Step.Who;
 
 /**
- * Who may complete a user task, as far as public records tell: for whom they act, that they hold the task, and that
- * nobody decides on an application of their own.
+ * Checks who completed a user task, as far as public records allow: their organisation, that they were the assignee,
+ * and that they did not decide their own application.
  */
 final class Duties {
 
-    /** The variable that names whoever the case belongs to. */
+    /** The expression that refers to the case's applicant. */
     private static final String APPLICANT = "${applicant}";
 
     private final CaseState state;
@@ -86,7 +86,7 @@ final class Duties {
         }
     }
 
-    /** A group is an organisation's code, or begins with it and a hyphen. */
+    /** A group matches if it is the organisation's code, or starts with that code and a hyphen. */
     private static boolean isFor(Who who, String group) {
         return group.equals(who.organisation()) || group.startsWith(who.organisation() + "-");
     }

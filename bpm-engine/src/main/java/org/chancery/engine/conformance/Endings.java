@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.engine.conformance.Node.Trigger;
 
-/** What must be so when a visit ends: nothing open inside, the right person, the time come, everybody heard. */
+/** Checks the end of an activity instance: nothing open inside, the right user, timers due, all instances done. */
 final class Endings {
 
     private final CaseState state;
@@ -29,7 +29,7 @@ final class Endings {
         Scope scope = visit.scope;
         Node node = visit.node;
         notes.ended.add(visit);
-        if (visit.hollow) { // what it was begun for never came
+        if (visit.hollow) { // the element that it was started to enclose never started
             findings.deviation(step, node.id(), "not-reached", Map.of());
         }
         boolean instance = scope.frame && !node.compensates();
@@ -44,7 +44,7 @@ final class Endings {
                     scope.model.compensating(node).ifPresent(event -> Scope.count(inside.done, event.id(), 1)));
             itself(step, visit);
         }
-        // of several instances each is compensated by itself
+        // each instance of a multi-instance activity is compensated separately
         if (!visit.frame && isCompensated(scope, node)) {
             Scope.count(scope.done, node.id(), 1);
         }
@@ -95,7 +95,7 @@ final class Endings {
         scope.clear();
     }
 
-    /** What compensates has ended: whatever it had to undo is undone. */
+    /** Checks that everything has been compensated when a compensation throw event ends. */
     private void compensated(Step step, Scope scope, Node node) {
         notes.compensated = true;
         String only = node.event().detail();

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Erasures of persons as one case's records tell them (ADR 0006): somebody requests it, an officer who is somebody else
- * confirms, and only then the keys that were requested are destroyed. An applicant may request their own; a case that
- * must be kept is set aside by name, by officers. These records move nothing in the case.
+ * Checks the erasures in one case's records (ADR 0006). One user requests an erasure, a different officer confirms it,
+ * and only then are the requested keys destroyed. Applicants may request their own erasure; only officers may override
+ * a hold, and must list it. These records move no tokens.
  *
- * <p>An applicant's key serves all their cases. In the others the decision is told without its request, which stands in a
- * case that no record may name: such a record can only destroy the applicant's own key, and what it says of the two
- * persons, the ground and what is set aside has to be taken from it. Nor can anybody tell here that there is another case.
+ * <p>An applicant's key is shared by all their cases. In the other cases the confirmation appears without its request,
+ * because records must not link cases. Such a record may destroy only the applicant's key. Its two users, legal basis
+ * and overridden holds must be trusted, and the existence of the other case cannot be verified here.
  */
 final class Erasing {
 
@@ -35,10 +35,10 @@ final class Erasing {
     private static final String RETENTION = "RETENTION";
     private static final String OVER = "RETENTION_ENDED";
 
-    /** A record tells times to the second of its head. */
+    /** A transition's time is accurate only to within a second of the record's time. */
     private static final Duration SLACK = Duration.ofSeconds(2);
 
-    /** How a commitment to the entry of a list is called. */
+    /** Matches the name of a commitment to a list entry. */
     private static final Pattern ENTRY = Pattern.compile(".+\\[\\d+]");
 
     private final CaseState state;
@@ -47,7 +47,7 @@ final class Erasing {
     private final Map<String, Step> confirmed = new HashMap<>();
     private final Set<String> decided = new HashSet<>();
 
-    /** The newest entry that changed a list of persons: places may have been emptied in it. */
+    /** The latest entry that changed a list of persons and may have emptied slots. */
     private long listed = -1;
 
     Erasing(CaseState state, Findings findings) {
@@ -56,10 +56,10 @@ final class Erasing {
     }
 
     /**
-     * Judges the step if it tells of an erasure.
+     * Checks the step if it belongs to an erasure.
      *
-     * @param blind whether this judge did not see all of the case
-     * @return whether it does
+     * @param blind whether part of the case could not be checked
+     * @return whether it is an erasure step
      */
     boolean takes(Step step, boolean blind) {
         if (step.type().equals("entered")
@@ -71,7 +71,7 @@ final class Erasing {
             return false;
         }
         Optional<String> wrong = state.applicant.isEmpty() && blind
-                ? Optional.of("erasure-unseen") // not even who filed it
+                ? Optional.of("erasure-unseen") // even the applicant is unknown
                 : wrong(step, blind);
         boolean lacking = wrong.filter(code -> code.equals("erasure-unstated") || code.equals("erasure-unseen"))
                 .isPresent();
@@ -131,12 +131,12 @@ final class Erasing {
         };
     }
 
-    /** The applicant's key goes with nobody else. */
+    /** The applicant's key must not be erased as part of another person's erasure. */
     private boolean isAnothers(Set<String> keys, String person) {
         return !person.equals(state.applicant) && keys.contains(state.applicant);
     }
 
-    /** Whoever requested it may take it back in the role in which they did; otherwise an officer declines. */
+    /** The requester may withdraw in their original role; otherwise only an officer may decline. */
     private Optional<String> declined(Step step, boolean blind) {
         Step request = requested.get(step.text("erasure"));
         if (request == null) {
@@ -178,8 +178,8 @@ final class Erasing {
     }
 
     /**
-     * Decided in another case, if there is one: nobody can tell here. What is set aside is that of all cases together,
-     * and this one may have ended since it was weighed as an open one.
+     * Checks a confirmation made in another case, whose existence cannot be verified. The overridden holds cover all
+     * the cases, and this one may have ended since it was assessed as open.
      */
     private Optional<String> elsewhere(Step step, boolean blind) {
         if (step.text("role").isEmpty()) {
@@ -243,7 +243,7 @@ final class Erasing {
         return same ? differs(step, decision) : Optional.of("erasure-differs");
     }
 
-    /** What was weighed is told again by each step that follows from it. */
+    /** Each later step must repeat the requester, legal basis and overridden holds. */
     private static Optional<String> differs(Step step, Step before) {
         boolean same = step.text("requestedBy").equals(before.text("requestedBy"))
                 && step.text("ground").equals(before.text("ground"))
@@ -251,7 +251,7 @@ final class Erasing {
         return same ? Optional.empty() : Optional.of("erasure-differs");
     }
 
-    /** Whoever decides acts in their own name. */
+    /** The user named in the step must be its actor. */
     private static Optional<String> named(Step step, String member) {
         if (step.actor().isEmpty() || step.text(member).isEmpty()) {
             return Optional.of("erasure-nobody");
@@ -260,7 +260,7 @@ final class Erasing {
         return own ? Optional.empty() : Optional.of("erasure-other-name");
     }
 
-    /** Whoever did not see all of the case cannot say that something was not told before. */
+    /** Without the whole case, a missing earlier step is uncheckable rather than a deviation. */
     private static Optional<String> unseenOr(String code, boolean blind) {
         return Optional.of(blind ? "erasure-unseen" : code);
     }

@@ -11,7 +11,7 @@ import org.chancery.engine.conformance.Node.Kind;
 import org.chancery.engine.conformance.Node.Trigger;
 import org.operaton.bpm.model.xml.instance.DomElement;
 
-/** Reads what an event waits for, or tells. */
+/** Parses the definition of what an event catches or throws. */
 final class EventReader {
 
     private static final Map<String, Trigger> TRIGGERS = Map.of(

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.chancery.engine.conformance.Node.Flow;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** Which flows a case may leave an element on, and when a join may be left. */
+/** Checks which outgoing flows a case may take, and when a join may fire. */
 final class Exits {
 
     private final Feel feel;
     private final RecordNotes notes;
     private final Findings findings;
-    /** How many grounds for a stop there were when the element was left: only what came after could keep it back. */
+    /** The number of cancellation causes when the element was left. Only later ones can explain a missing flow. */
     private final int grounds;
 
     Exits(Feel feel, RecordNotes notes, Findings findings) {
@@ -45,7 +45,7 @@ final class Exits {
         }
     }
 
-    /** Whether these are the flows that the model takes here. */
+    /** Checks that these are the flows that the model selects. */
     void choice(Step step, Scope scope, Node node, List<String> flows, Map<String, Object> told) {
         Map<String, Object> facts = facts(step, scope, node, told);
         Facts view = Facts.of(facts, scope.model.publicFacts());
@@ -58,7 +58,7 @@ final class Exits {
         }
     }
 
-    /** Flows told apart from the end they leave: behind an asynchronous end each may be taken in a record of its own. */
+    /** Checks separately recorded flows. After an asynchronous end, each may be taken in its own record. */
     static void later(Feel feel, RecordNotes notes, Findings findings, RecordNotes.Taken taken) {
         new Exits(feel, notes, findings, taken.grounds()).later(taken);
     }
@@ -86,7 +86,7 @@ final class Exits {
         }
     }
 
-    /** Whether a token goes on this flow when it goes on all whose condition holds. */
+    /** Returns whether the flow gets a token when all flows with a true condition are taken. */
     private Truth holds(Node node, Flow flow, Facts facts) {
         return flow.id().equals(node.fallback())
                 ? Truth.of(false)
@@ -103,7 +103,7 @@ final class Exits {
         return known;
     }
 
-    /** The facts told with the flows, each held against what was told of it before. */
+    /** Checks the facts recorded with the flows against their earlier values and returns the merged facts. */
     private Map<String, Object> facts(Step step, Scope scope, Node node, Map<String, Object> told) {
         Map<String, Object> known = scope.known();
         told.forEach((name, value) -> {
@@ -122,7 +122,7 @@ final class Exits {
         return known;
     }
 
-    /** The first flow whose condition holds, in the model's order; the default flow if none does (13.3.2). */
+    /** Expects the first flow in model order whose condition is true, or else the default flow (13.3.2). */
     private void exclusive(Step step, Scope scope, Node node, List<String> flows, Facts facts) {
         for (Flow flow : node.out()) {
             if (flow.id().equals(node.fallback())) {
@@ -155,7 +155,7 @@ final class Exits {
                 .anyMatch(condition -> feel.evaluate(condition, facts).no());
     }
 
-    /** Every flow whose condition holds or that has none; the default flow if there is no other (13.3.3). */
+    /** Expects every flow whose condition is true or absent, or else the default flow (13.3.3). */
     private void all(Step step, Scope scope, Node node, List<String> flows, Facts facts) {
         List<String> expected = new ArrayList<>();
         Set<String> doubtful = new HashSet<>();
@@ -192,8 +192,8 @@ final class Exits {
     }
 
     /**
-     * The engine puts tokens on flows one after the other: if what the first one led to stopped everything, the others
-     * were not taken any more.
+     * Compares the taken flows with the expected ones. The engine takes flows one at a time, so some may be missing if
+     * an earlier one led to cancelling the scope.
      */
     private void expect(Step step, Scope scope, Node node, List<String> flows, List<String> expected) {
         Runnable wrong = () -> findings.deviation(
@@ -210,7 +210,7 @@ final class Exits {
         return flows.isEmpty() ? "-" : String.join(", ", new TreeSet<>(flows));
     }
 
-    /** Whether a join that is left now has waited for all it must wait for (13.3.1, 13.3.3). */
+    /** Checks that a firing join has waited for all required tokens (13.3.1, 13.3.3). */
     void join(Step step, Scope scope, Node node, String last) {
         List<String> gathered = new ArrayList<>(
                 Optional.ofNullable(scope.gathered.remove(node.id())).orElse(List.of()));
@@ -225,7 +225,7 @@ final class Exits {
         }
     }
 
-    /** An inclusive join waits for every token that can still reach it on a flow it has none of. */
+    /** An inclusive join waits for every token that can still reach an incoming flow that has none yet. */
     private static boolean canStillCome(Scope scope, Node node, Flow flow) {
         Optional<Node> source = scope.model.node(flow.source());
         Set<String> ways =

@@ -1,13 +1,13 @@
 package org.chancery.engine.conformance;
 
 /**
- * A condition, or another text that is computed, as the model has it.
+ * A condition or other expression as written in the model.
  *
- * @param language as the model names it; empty for the default, which is FEEL in DMN and JUEL in BPMN
+ * @param language as given in the model; empty for the default, which is FEEL in DMN and JUEL in BPMN
  */
 public record Expression(String text, String language) {
 
-    /** FEEL by name, or by the address that DMN gives it. */
+    /** Returns whether the language is FEEL, by name or by its DMN URI. */
     public boolean isFeel() {
         return language.equalsIgnoreCase("feel") || language.contains("/FEEL/") || language.endsWith("feel");
     }

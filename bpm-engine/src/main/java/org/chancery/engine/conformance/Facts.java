@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Public facts as a computation sees them.
+ * The public facts available to an expression.
  *
- * @param values those that were told
- * @param withheld whether a fact of this name, if there is one, is kept from the public
+ * @param values the recorded values
+ * @param withheld tests whether a fact with this name, if it exists, is non-public
  */
 public record Facts(Map<String, Object> values, Predicate<String> withheld) {
 

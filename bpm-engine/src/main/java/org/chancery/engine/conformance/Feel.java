@@ -20,26 +20,26 @@ import org.camunda.feel.syntaxtree.ParsedExpression;
 import org.camunda.feel.syntaxtree.Ref;
 
 /**
- * Computes FEEL expressions on public facts, and JUEL conditions of the simple kind that has a twin in FEEL. What was
- * computed of the same values lately is not computed again: the rows of a table ask the same of every case. What is not
- * {@linkplain PlainFeel plain} is in a language that this judge does not compute. Not for several threads at once.
+ * Evaluates FEEL expressions on public facts, and simple JUEL conditions that translate to FEEL. Recent results are
+ * cached, because table rules run the same tests for every case. Expressions outside the
+ * {@linkplain PlainFeel supported subset} are treated as an unsupported language. Not thread-safe.
  */
 public final class Feel {
 
     private static final FeelEngineApi ENGINE = FeelEngineBuilder.forJava().build();
     private static final String INPUT = "cellInput";
 
-    /** Questions whose answers are remembered, those asked lately. */
+    /** Capacity of each LRU cache. */
     private static final int REMEMBERED = 10_000;
 
-    /** Longest value that is remembered, in characters. */
+    /** Maximum length of a value in a cache key, in characters. */
     private static final int SHORT = 100;
 
-    /** One for each text; compared by identity. */
+    /** A parsed expression, one per text. Compared by identity. */
     private static final class Parsed {
         final ParsedExpression expression;
         final Set<String> names;
-        /** How often it names any of them. */
+        /** The total number of variable references. */
         final int named;
 
         Parsed(ParsedExpression expression, List<String> names) {
@@ -49,14 +49,14 @@ public final class Feel {
         }
     }
 
-    /** @param values of the names that the expression reads, as far as there are any */
+    /** @param values the values of the referenced names that are set */
     private record Question(Parsed asked, Object input, Map<String, Object> values) {}
 
     private final Map<Question, Truth> answers = new Lately<>(REMEMBERED);
     private final Map<String, Optional<Parsed>> expressions = new Lately<>(REMEMBERED);
     private final Map<String, Optional<Parsed>> tests = new Lately<>(REMEMBERED);
 
-    /** A condition or computed text of a BPMN model, where JUEL is the language unless another is named. */
+    /** Evaluates an expression from a BPMN model, where the default language is JUEL. */
     public Truth evaluate(Expression expression, Facts facts) {
         if (expression.isFeel()) {
             return evaluate(expression.text(), facts);
@@ -68,14 +68,14 @@ public final class Feel {
                 : Truth.unknown("language");
     }
 
-    /** A FEEL expression. */
+    /** Evaluates a FEEL expression. */
     Truth evaluate(String text, Facts facts) {
         Optional<Parsed> parsed = expressions.computeIfAbsent(text, Feel::expression);
         return parsed.map(found -> compute(found, null, facts, values -> ENGINE.evaluate(found.expression, values)))
                 .orElseGet(() -> Truth.unknown("language"));
     }
 
-    /** A rule's condition on one input (DMN 1.3 chapter 7.3.14, unary tests). */
+    /** Evaluates a rule's condition on one input (DMN 1.3 chapter 7.3.14, unary tests). */
     Truth test(String text, Object input, Facts facts) {
         if (text.isBlank() || text.equals("-")) {
             return Truth.of(true);
@@ -86,7 +86,7 @@ public final class Feel {
                 .orElseGet(() -> Truth.unknown("language"));
     }
 
-    /** Names that an expression reads; empty if it is no FEEL. */
+    /** Returns the names that an expression reads; empty if it is not supported FEEL. */
     Optional<Set<String>> names(String text) {
         return expressions.computeIfAbsent(text, Feel::expression).map(parsed -> parsed.names);
     }
@@ -124,7 +124,7 @@ public final class Feel {
                 : Truth.unknown("failed");
     }
 
-    /** Long values come once, and a log could fill the memory with them. */
+    /** Long values are not cached: they rarely repeat, and a log could exhaust memory with them. */
     private static boolean isShort(Object value) {
         return value == null
                 || value instanceof Boolean
@@ -132,7 +132,7 @@ public final class Feel {
                         && value.toString().length() <= SHORT;
     }
 
-    /** What is absent is null to FEEL; what an expression does not name it cannot read. */
+    /** Returns only the values that the expression references. FEEL treats absent ones as null. */
     private static Map<String, Object> read(Parsed parsed, Facts facts) {
         Map<String, Object> values = new HashMap<>();
         for (String name : parsed.names) {
@@ -155,7 +155,7 @@ public final class Feel {
     private static Optional<Parsed> parsed(String text, Function<String, ParseResult> parser) {
         try {
             return PlainFeel.isShort(text) ? parsed(parser.apply(text)) : Optional.empty();
-        } catch (StackOverflowError tooTall) { // far taller than what is plain
+        } catch (StackOverflowError tooTall) { // far deeper than the supported subset allows
             return Optional.empty();
         }
     }

@@ -5,31 +5,32 @@ import java.util.TreeMap;
 import org.chancery.ledger.FindingMark;
 
 /**
- * What the judge has to say about one place of a case.
+ * A conformance finding at one point in a case.
  *
- * @param kind whether it is a deviation, something that was not judged, an omission, or a step of recording a deviation:
- *     then {@code details} name it by {@code of} (its leaf), {@code what} (its code) and {@code mark}, the element being the same
- * @param caseName pseudonym of the case; empty if it concerns no single case
+ * @param kind a deviation, an unchecked step, an omission or a step in recording a deviation. For the last, the element
+ *     is the deviation's, and {@code details} identify it by {@code of} (its leaf), {@code what} (its code) and
+ *     {@code mark}
+ * @param caseName the case pseudonym; empty if not specific to one case
  * @param leaf index of the record
- * @param step number of the transition within the record, from 0; -1 if it concerns the record as a whole
- * @param element the model's element; may be empty
- * @param code message key in the bundles is {@code conformance.} and this code
- * @param details named values for the message: ids of elements, public facts, organisations; never personal
+ * @param step zero-based number of the transition in the record; -1 for the whole record
+ * @param element the model element; may be empty
+ * @param code the message key without its {@code conformance.} prefix
+ * @param details named message arguments: element ids, public facts and organisations; never personal data
  */
 public record Finding(
         Kind kind, String caseName, long leaf, int step, String element, String code, Map<String, String> details) {
 
-    /** How grave a finding is. */
+    /** The type of a finding. */
     public enum Kind {
         /** The model does not allow what was recorded. */
         DEVIATION,
-        /** Public records do not suffice to judge it; never to be taken for lawful. */
+        /** The public records are not sufficient for a check. Must never be treated as conformant. */
         NOT_JUDGED,
         /** Something that should have happened has not. */
         OMISSION,
-        /** Somebody authorised gave the ground of a deviation; nothing follows from it yet. */
+        /** An authorised user proposed a reason for a deviation. This has no effect yet. */
         PROPOSED,
-        /** Another one confirmed it: the deviation, which stays found, is recorded. */
+        /** A second user confirmed the reason. The deviation is recorded but remains a finding. */
         RECORDED
     }
 
@@ -37,17 +38,20 @@ public record Finding(
         details = Map.copyOf(details);
     }
 
-    /** The same, said of this step. */
+    /** Returns a copy located at the given step. */
     Finding at(Step step) {
         return new Finding(kind, caseName, step.leaf(), step.number(), element, code, details);
     }
 
-    /** Tells it from others of the same code at the same element in one entry. */
+    /** Returns the value that distinguishes findings with the same entry, element and code. */
     public String mark() {
         return FindingMark.of(step, details);
     }
 
-    /** Whether a step of recording is about this deviation; one of before there were marks is about all that share its place. */
+    /**
+     * Returns whether a recording step refers to this deviation. A step that predates fingerprints refers to all with
+     * the same entry, element and code.
+     */
     public boolean isToldBy(Finding told) {
         String mark = told.details().getOrDefault("mark", "");
         return String.valueOf(leaf).equals(told.details().get("of"))
@@ -56,12 +60,12 @@ public record Finding(
                 && (mark.isEmpty() || mark.equals(mark()));
     }
 
-    /** Whether this records that deviation. */
+    /** Returns whether this finding records the given deviation. */
     public boolean records(Finding deviation) {
         return kind == Kind.RECORDED && deviation.kind() == Kind.DEVIATION && deviation.isToldBy(this);
     }
 
-    /** One line in plain English for logs: code, case, place. */
+    /** Returns one line of English for logs, with the code, case and location. */
     @Override
     public String toString() {
         return kind + " " + code + " at " + element + " (leaf " + leaf + ", step " + step + ", case " + caseName + ") "

@@ -3,7 +3,7 @@ package org.chancery.engine.conformance;
 import java.util.Locale;
 import org.chancery.ledger.Wording;
 
-/** Says findings in plain words, those of {@link org.chancery.ledger.FindingWords}. */
+/** Formats findings with the messages from {@link org.chancery.ledger.FindingWords}. */
 public final class FindingWords {
 
     private final org.chancery.ledger.FindingWords words;
@@ -12,12 +12,12 @@ public final class FindingWords {
         words = new org.chancery.ledger.FindingWords(locale);
     }
 
-    /** One sentence; ids of elements stand as the model has them. */
+    /** Returns one sentence, with element ids as they appear in the model. */
     public String of(Finding finding) {
         return wording(finding).plain();
     }
 
-    /** The same, its terms to be named by whoever shows it. */
+    /** Returns the sentence as a structured message, so that the caller can substitute display names. */
     public Wording wording(Finding finding) {
         return words.of(finding.code(), finding.element(), finding.details())
                 .orElseThrow(() -> new IllegalStateException("no message for " + finding.code()));

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Gathers what there is to say of one case. */
+/** Collects the findings for one case. */
 final class Findings {
 
     private final String caseName;
@@ -41,18 +41,18 @@ final class Findings {
         }
     }
 
-    /** A deviation that is not yet said. */
+    /** Creates a deviation without adding it. */
     Finding deviationOf(Step step, String element, String code, Map<String, String> details) {
         return new Finding(Finding.Kind.DEVIATION, caseName, step.leaf(), step.number(), element, code, details);
     }
 
-    /** What cannot be judged, not yet said. */
+    /** Creates an unchecked finding without adding it. */
     Finding unjudgedOf(Step step, String element, String code, Set<String> facts) {
         Map<String, String> details = Map.of("facts", String.join(", ", new TreeSet<>(facts)));
         return new Finding(Finding.Kind.NOT_JUDGED, caseName, step.leaf(), step.number(), element, code, details);
     }
 
-    /** What was found since this was asked last. */
+    /** Returns the findings added since the previous call. */
     List<Finding> fresh() {
         List<Finding> fresh = List.copyOf(all.subList(told, all.size()));
         told = all.size();

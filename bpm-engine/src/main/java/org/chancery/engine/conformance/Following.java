@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One case as far as it was followed, and the entries that told of it. */
+/** Tracks the replay of one case and the entries that belong to it. */
 final class Following {
 
     private final String name;
@@ -32,7 +32,7 @@ final class Following {
         return replay;
     }
 
-    /** An entry that tells of this case begins. */
+    /** Starts an entry that belongs to this case. */
     void begin(long leaf) {
         if (entries == leaves.length) {
             leaves = Arrays.copyOf(leaves, 2 * entries);
@@ -51,7 +51,7 @@ final class Following {
         replay.apply(step);
     }
 
-    /** Said once: from here on the model is known. */
+    /** Reports an undeployed model once; it is treated as known afterwards. */
     private void undeployed(Step step, ModelRef told) {
         replay.findings()
                 .deviation(
@@ -62,19 +62,19 @@ final class Following {
         deployed.assume(told, step);
     }
 
-    /** The entry is over; what was found in it. */
+    /** Finishes the entry and returns its findings. */
     List<Finding> end() {
         replay.endOfRecord();
         return replay.findings().fresh();
     }
 
-    /** The entry does not show what happened. */
+    /** Reports an entry that does not disclose what happened. */
     List<Finding> unseen(long leaf, String code) {
         replay.unseen(leaf, code);
         return replay.findings().fresh();
     }
 
-    /** All that an entry tells of this case, and nothing else. */
+    /** Applies those steps of an entry that belong to this case. */
     void follow(Telling told) {
         begin(told.leaf());
         if (told.hidden().isPresent()) {
@@ -99,7 +99,7 @@ final class Following {
         return leaves[entries - 1];
     }
 
-    /** What there is to say of it without its model, and what it takes to follow it again. */
+    /** Returns the case's result and the data needed to replay it, without its execution state. */
     CaseMemo memo(byte[] seen) {
         return new CaseMemo(
                 model,

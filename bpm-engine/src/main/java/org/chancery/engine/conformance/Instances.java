@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Several instances of an activity: how many there are, when each may begin, and when enough have ended. */
+/** Checks multi-instance activities: the instance count, when each may start and when enough have ended. */
 final class Instances {
 
     static final String COUNT = "nrOfInstances";
@@ -21,7 +21,7 @@ final class Instances {
         this.findings = findings;
     }
 
-    /** No more than there are, one after the other if they are sequential. */
+    /** Checks that the count is not exceeded and that sequential instances do not overlap. */
     Optional<Causes.Cause> begins(Step step, Scope frame) {
         frame.instancesBegun++;
         Node.Repetition repetition = frame.node.repetition().orElseThrow();
@@ -35,7 +35,7 @@ final class Instances {
         return Optional.of(new Causes.Cause("", step.begun()));
     }
 
-    /** How many there are is what the model says of the facts when the record tells it, before the first begins. */
+    /** Evaluates the model's cardinality once, when the count is recorded and before the first instance starts. */
     void count(Scope frame, Node.Repetition repetition) {
         if (frame.due.isEmpty()) {
             frame.due = repetition
@@ -43,7 +43,7 @@ final class Instances {
                     .map(due -> due.text().matches("\\d{1,9}")
                             ? Truth.of(new BigDecimal(due.text()))
                             : feel.evaluate(due, frame.view()))
-                    .or(() -> Optional.of(Truth.missing(Set.of(repetition.list())))); // nobody knows how long a list is
+                    .or(() -> Optional.of(Truth.missing(Set.of(repetition.list())))); // the size of a collection is not public
         }
     }
 
@@ -58,7 +58,7 @@ final class Instances {
         }
     }
 
-    /** The frame ends when all have, or when the model says that enough have. */
+    /** Checks that the body ends only when all instances have, or the completion condition is true. */
     void end(Step step, Visit visit) {
         Scope inside = visit.inside.orElseThrow();
         Node.Repetition repetition = visit.node.repetition().orElseThrow();

@@ -3,25 +3,25 @@ package org.chancery.engine.conformance;
 import java.util.Optional;
 import java.util.Set;
 
-/** What was done to a case past its model. What this covers in its own record is no deviation besides it. */
+/** A change to a case that bypasses its model. Its effects in the same record are not separate deviations. */
 sealed interface Intervention permits Modification, Migration {
 
-    /** How it lets an element begin that no token led to. */
+    /** The way an intervention starts an element that has no token. */
     enum Begin {
         ORDERED,
-        /** Only for something inside, which has yet to begin there. */
+        /** Started only to enclose an element that has yet to start. */
         AROUND
     }
 
-    /** Whether it stopped this visit. */
+    /** Returns whether the intervention cancelled this activity instance. */
     boolean stops(Visit visit);
 
-    /** How it lets this element begin in this scope without a token, if it does; each order does so once. */
+    /** Consumes an instruction that starts the element in this scope without a token, if there is one. */
     Optional<Begin> begins(Scope scope, Node node);
 
-    /** Whether it takes this flow although nothing was there to leave the element; each order does so once. */
+    /** Consumes an instruction that takes the flow without a token at its source, if there is one. */
     boolean takes(Scope scope, Node from, String flow);
 
-    /** Elements of which the record should tell more after this, and does not. */
+    /** Returns the elements for which the record lacks the expected follow-up transitions. */
     Set<String> lacking(CaseState state);
 }

@@ -9,13 +9,13 @@ import java.util.Set;
 import org.chancery.engine.conformance.Node.Kind;
 
 /**
- * What an administrator or a process operator does to a case past its model: a modification, or a migration to another model. Each is one
- * deviation, to be recorded like any other; what follows from it in the same record is judged by what it orders, and from
- * there on the case is judged as always.
+ * Checks modifications and migrations by administrators and process operators. Each is one deviation, which must be
+ * recorded like any other. Its effects in the same record are checked against its instructions, and normal checking
+ * then resumes.
  */
 final class Interventions {
 
-    /** Their acts that move no token, and those that give the ground of a modification or a migration. */
+    /** Operator actions that move no token, and those that give the reason for a modification or migration. */
     static final Set<String> ORDERS = Set.of(
             "retried",
             "edited",
@@ -41,7 +41,7 @@ final class Interventions {
         this.findings = findings;
     }
 
-    /** @return whether the case can be followed from here on */
+    /** @return whether the case can still be checked */
     boolean judge(Step step) {
         if (step.type().equals("moved")) {
             moved(step);
@@ -56,7 +56,7 @@ final class Interventions {
         return step.type().equals("modified") ? modified(step, process.get()) : migrated(step, process.get());
     }
 
-    /** An analyst may migrate, if the record names the enactment and its two persons. It stays a deviation. */
+    /** An analyst may migrate if the record identifies the release and its two users. It is still a deviation. */
     static void requireRole(Step step, RecordNotes notes, Findings findings) {
         boolean enacted = ENACTED.contains(step.type()) && namesTwoPersons(step);
         notes.enacted |= enacted;
@@ -127,7 +127,7 @@ final class Interventions {
         return migration.isPresent();
     }
 
-    /** What takes whose place, as far as both are there and of one kind. */
+    /** Returns the element mappings whose source and target both exist and are of compatible kinds. */
     private Map<String, String> elements(Step step, ProcessModel model, ProcessModel target) {
         Map<String, String> elements = new HashMap<>();
         step.object("elements").forEach((told, other) -> {
@@ -149,7 +149,7 @@ final class Interventions {
         findings.deviation(step, step.element(), "moved-otherwise", Map.of("from", from, "to", to));
     }
 
-    /** One visit, with where it is now. */
+    /** Checks and applies the move of one activity instance. */
     private void moved(Step step) {
         Optional<Visit> visit = state.visit(step.visit()).or(() -> Optional.ofNullable(notes.gone.get(step.visit())));
         Optional<Scope> scope = state.scope(step.scope())

@@ -3,14 +3,14 @@ package org.chancery.engine.conformance;
 import java.util.Arrays;
 import java.util.Map;
 
-/** What is told of a failure of the judge itself: its kind, and where in the judge, so that it can be mended. */
+/** Describes an internal checker failure by its type and location, so that it can be fixed. */
 final class JudgeFailure {
 
     private static final String OURS = JudgeFailure.class.getPackageName() + ".";
 
     private JudgeFailure() {}
 
-    /** Details of the finding {@code judge-failed}. The failure's own words stay behind: they may quote anything. */
+    /** Returns the details for {@code judge-failed}. The message is omitted because it could quote any data. */
     static Map<String, String> details(Throwable failure) {
         String place = Arrays.stream(failure.getStackTrace())
                 .filter(frame -> frame.getClassName().startsWith(OURS))

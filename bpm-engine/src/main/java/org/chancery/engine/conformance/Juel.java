@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Says in FEEL what a simple JUEL condition says: names, literals, comparisons, and, or, not, brackets. */
+/** Translates simple JUEL conditions to FEEL: names, literals, comparisons, and, or, not and parentheses. */
 final class Juel {
 
     private static final Pattern WHOLE = Pattern.compile("[#$]\\{([^{}]*)}");
@@ -17,7 +17,7 @@ final class Juel {
 
     private Juel() {}
 
-    /** Empty if it says more than this reads. */
+    /** Returns the FEEL equivalent; empty if the expression uses unsupported syntax. */
     static Optional<String> asFeel(String text) {
         Matcher whole = WHOLE.matcher(text.strip());
         if (!whole.matches()) {
@@ -56,7 +56,7 @@ final class Juel {
         return feel.isEmpty() ? Optional.empty() : Optional.of(feel.toString().strip());
     }
 
-    /** Only a name is negated here; anything longer is left unjudged. */
+    /** Only a name can be negated; anything more complex is left unchecked. */
     private static Optional<String> negated(String rest) {
         Matcher name = Pattern.compile("\\s*([A-Za-z_]\\w*)").matcher(rest);
         return name.lookingAt() ? Optional.of(name.group(1)) : Optional.empty();

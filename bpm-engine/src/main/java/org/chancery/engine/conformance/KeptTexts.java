@@ -5,8 +5,8 @@ import org.chancery.ledger.JudgeMemory;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Models that were had once stay at hand, so that a case followed again is judged by what it was judged by. Whoever asks
- * checks the hash, as of any text.
+ * Caches fetched models in the state store, so that a replayed case is checked against the same files. Callers still
+ * verify the hash.
  */
 final class KeptTexts implements ModelTexts {
 
@@ -29,7 +29,7 @@ final class KeptTexts implements ModelTexts {
         try {
             return memory.get(PREFIX + sha256);
         } catch (LedgerException | JudgeMemory.Contradicted e) {
-            return Optional.empty(); // it is asked for as if it had not been kept
+            return Optional.empty(); // treat as a cache miss
         }
     }
 
@@ -44,7 +44,7 @@ final class KeptTexts implements ModelTexts {
         try {
             memory.put(PREFIX + sha256, text);
         } catch (LedgerException.Unavailable e) {
-            // the next one asks for it again
+            // it will be fetched again next time
         }
     }
 }

@@ -3,7 +3,7 @@ package org.chancery.engine.conformance;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What was asked for lately, so many entries at most. */
+/** A bounded map that evicts the least recently used entry. */
 final class Lately<K, V> extends LinkedHashMap<K, V> {
     private static final long serialVersionUID = 1;
 

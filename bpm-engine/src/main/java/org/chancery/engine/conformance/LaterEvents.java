@@ -8,19 +8,21 @@ import java.util.stream.Collectors;
 import org.chancery.engine.conformance.Node.Kind;
 
 /**
- * Events behind which the engine pauses. What they interrupt is stopped at once, they themselves are told of in a later
- * record: whether one could come is asked of the time and the facts of the stop.
+ * Checks interrupting events with an asynchronous continuation. They cancel their target immediately but appear in a
+ * later record, so they are checked against the time and facts at the cancellation.
  */
 final class LaterEvents {
 
-    /** Why events could not come when something was stopped; empty for one that could. By the event's id. */
+    /** The reason each event could not have occurred at a cancellation, by event id; empty if it could. */
     record Objections(Map<String, Optional<Finding>> byEvent) {
 
         boolean isAnyEvent() {
             return !byEvent.isEmpty();
         }
 
-        /** What is to be said of the stop as such: nothing if one event could come, or perhaps could. */
+        /**
+         * Returns the findings for the cancellation: none if an event could occur, only unchecked ones if one might.
+         */
         List<Finding> ofAll() {
             if (byEvent.values().stream().anyMatch(Optional::isEmpty)) {
                 return List.of();
@@ -33,7 +35,7 @@ final class LaterEvents {
             return doubts.isEmpty() ? all : doubts;
         }
 
-        /** What is to be said when it turns out that this event came. */
+        /** Returns the finding to report once this event is known to be the one that occurred. */
         Optional<Finding> of(Node event) {
             return ofAll().isEmpty() ? byEvent.getOrDefault(event.id(), Optional.empty()) : Optional.empty();
         }
@@ -45,7 +47,7 @@ final class LaterEvents {
         this.clocks = clocks;
     }
 
-    /** Boundary events that may have stopped this visit; an instance of several has none of its own. */
+    /** Checks the boundary events that may have cancelled the activity. Inner multi-instance ones have none. */
     Objections atHost(Step step, Visit visit) {
         Scope scope = visit.scope;
         return scope.frame
@@ -57,7 +59,7 @@ final class LaterEvents {
                         event -> clocks.objection(step, event, visit.since, scope));
     }
 
-    /** Event subprocesses that may have stopped all in this scope. */
+    /** Checks the event subprocesses that may have cancelled everything in the scope. */
     Objections inScope(Step step, Scope scope) {
         return scope.frame
                 ? new Objections(Map.of())

@@ -15,15 +15,15 @@ import org.chancery.ledger.Judgement;
 import org.chancery.ledger.LedgerException;
 
 /**
- * The judge as a witness asks it: what {@link Conformance} finds in each entry, in words. Others may ask for one case
- * meanwhile ({@link #of}). Given a memory it holds a few thousand cases, and puts the others by.
+ * Adapts {@link Conformance} for witnesses, formatting each entry's findings as text. Other threads may query a case
+ * concurrently ({@link #of}). With a state store, it holds a few thousand cases in memory and persists the rest.
  */
 public final class LedgerJudge implements Judge {
 
-    /** How many cases stay in memory: those that most entries of a busy day tell of. */
+    /** The number of cases held in memory; enough for most entries on a busy day. */
     private static final int PRESENT = 5_000;
 
-    /** How many statements of cases are given at a time. */
+    /** Maximum number of case statements returned per call. */
     private static final int AT_A_TIME = 1_000;
 
     private final ModelTexts texts;
@@ -32,19 +32,19 @@ public final class LedgerJudge implements Judge {
     private final FindingWords words = new FindingWords(Locale.ENGLISH);
     private Conformance conformance;
 
-    /** @param texts where models are fetched by hash */
+    /** @param texts fetches models by hash */
     public LedgerJudge(ModelTexts texts) {
         this(texts, PRESENT);
     }
 
-    /** @param present how many cases stay in memory if there is another one */
+    /** @param present the number of cases held in memory if there is a state store */
     LedgerJudge(ModelTexts texts, int present) {
         this(texts, () -> Instant.MAX, present);
     }
 
     /**
-     * @param texts where models are fetched by hash
-     * @param clock of this machine; what is signed does not depend on it, only what is said of cases under way
+     * @param texts fetches models by hash
+     * @param clock the local clock; it affects only the results for running cases, never what is signed
      */
     public LedgerJudge(ModelTexts texts, InstantSource clock) {
         this(texts, clock, PRESENT);
@@ -116,15 +116,12 @@ public final class LedgerJudge implements Judge {
                 .toList();
     }
 
-    /**
-     * What there is to say of one case so far; empty if no entry judged so far is about it, or if what was put by of it
-     * cannot be had now.
-     */
+    /** Returns a case's result so far; empty if no checked entry belongs to it or its stored state is unavailable. */
     public synchronized Optional<CaseJudgement> of(String caseName) {
         try {
             return conformance.of(caseName);
         } catch (LedgerException | JudgeMemory.Contradicted e) {
-            return Optional.empty(); // the judge itself finds out when it is told of the case again
+            return Optional.empty(); // the checker detects this itself at the case's next entry
         }
     }
 

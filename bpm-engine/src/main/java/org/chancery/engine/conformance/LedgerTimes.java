@@ -12,25 +12,25 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the log tells of the time: the median of what its last entries say, which a few lies among them do not move. An
- * entry that says it was made long before that does not count as made then, whoever antedates it. So that a case may be
- * followed again later, such entries are remembered.
+ * Derives the log's time as the median of its recent timestamps, which a few false ones cannot shift. An entry that
+ * claims a much earlier time is treated as backdated and corrected. Corrections are stored so that a later replay gives
+ * the same result.
  */
 final class LedgerTimes {
 
-    /** Of so many entries the median is taken. */
+    /** The number of entries in the median. */
     static final int LAST = 9;
 
-    /** Of fewer nobody can tell which one lies. */
+    /** With fewer entries, a false timestamp cannot be identified. */
     private static final int FEWEST = 3;
 
     private final Deque<Instant> last = new ArrayDeque<>();
-    /** Entries that say they were made before, and the time that the log had told. */
+    /** The corrected time of each backdated entry. */
     private final Map<Long, Instant> antedated = new LinkedHashMap<>();
 
     private Instant newest = Instant.EPOCH;
 
-    /** The next entry that tells a time. */
+    /** Observes the next timestamped entry. */
     void told(long leaf, Instant time) {
         known().filter(time::isBefore).ifPresent(known -> antedated.put(leaf, known));
         if (last.size() == LAST) {
@@ -40,7 +40,7 @@ final class LedgerTimes {
         newest = time.isAfter(newest) ? time : newest;
     }
 
-    /** As late it certainly was. */
+    /** Returns a safe lower bound for the current time. */
     private Optional<Instant> known() {
         if (last.size() < FEWEST) {
             return Optional.empty();
@@ -52,21 +52,21 @@ final class LedgerTimes {
         }
     }
 
-    /** Of what the last entries tell. */
+    /** Returns the median of the recent timestamps. */
     Instant median() {
         List<Instant> sorted = new ArrayList<>(last);
         Collections.sort(sorted);
         return sorted.get((sorted.size() - 1) / 2);
     }
 
-    /** The step, not earlier than the log had told of the time before its entry. */
+    /** Returns the step with its time corrected if its entry was backdated. */
     Step of(Step step) {
         return Optional.ofNullable(antedated.get(step.leaf()))
                 .map(step::notBefore)
                 .orElse(step);
     }
 
-    /** The latest time that any entry tells. */
+    /** Returns the latest timestamp of any entry. */
     Instant newest() {
         return newest;
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.ledger.ToldClock;
 
-/** That a case's deadlines follow from its limits, its pauses and the calendar, and that its office alone moved them. */
+/** Checks that a case's deadlines follow from its limits, pauses and calendar, and only its office moved them. */
 final class LegalTime {
 
     private static final Set<String> BY_PERSONS = Set.of("clock-paused", "clock-resumed", "clock-extended");
@@ -42,7 +42,7 @@ final class LegalTime {
                 .isPresent();
     }
 
-    /** @param last the record's last step; empty if none was judged */
+    /** @param last the record's last step; empty if none was checked */
     void endOfRecord(Optional<Step> last) {
         clock.endOfRecord().ifPresent(objection -> last.ifPresent(step -> found(step, objection)));
     }

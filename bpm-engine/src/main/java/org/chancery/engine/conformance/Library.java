@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.operaton.bpm.model.xml.ModelException;
 
-/** Models by hash, fetched and read once while they are in use; a text that has not the hash it is said to have is none. Not for several threads. */
+/** Fetches, parses and caches models by hash. A file with the wrong hash counts as missing. Not thread-safe. */
 final class Library {
 
-    /** Files that stay read, those asked for lately. */
+    /** Capacity of each LRU cache. */
     private static final int READ = 500;
 
     /**
@@ -45,7 +45,7 @@ final class Library {
         return read(hash, decisions, PARSED_DMN, Decision::read);
     }
 
-    /** What could not be had is asked for again the next time. */
+    /** Loads a model. Misses are not cached. */
     private <T> Optional<T> read(String hash, Map<String, T> known, Map<String, T> parsed, Function<byte[], T> reader) {
         T found = known.get(hash);
         if (found != null) {
@@ -65,17 +65,17 @@ final class Library {
         return texts.byHash(hash).filter(text -> hash(text).equals(hash));
     }
 
-    /** Whether a text that could not be had when it was needed can be had now. */
+    /** Returns whether a file that was missing when needed has since become available. */
     boolean foundSince() {
         return missing.stream().anyMatch(hash -> text(hash).isPresent());
     }
 
-    /** Hashes of what could not be had when it was needed. */
+    /** Returns the hashes of the files that were missing when needed. */
     Set<String> missing() {
         return missing;
     }
 
-    /** These could not be had by another one that this one goes on for. */
+    /** Restores the missing hashes from a previous instance's snapshot. */
     void missed(Collection<String> hashes) {
         missing.addAll(hashes);
     }
@@ -88,7 +88,7 @@ final class Library {
         }
     }
 
-    /** SHA-256 in base64url without padding, as records name files. */
+    /** Returns the SHA-256 in unpadded base64url, as records use to reference files. */
     static String hash(byte[] text) {
         try {
             return Base64.getUrlEncoder()

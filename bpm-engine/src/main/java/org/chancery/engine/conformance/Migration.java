@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** A process goes over to another model: what is open there goes on as the elements that take its place. */
+/** The migration of a process to another model. Open elements continue as the elements they are mapped to. */
 final class Migration implements Intervention {
 
     /**
-     * What timers were that ran before, by the ids that they have now.
+     * The previous definitions of running timers, by their new ids.
      *
-     * @param at when the process went over
+     * @param at the time of the migration
      */
     record Carried(Instant at, Map<String, Node> was) {}
 
@@ -25,16 +25,16 @@ final class Migration implements Intervention {
     private final ModelRef ref;
     private final Map<String, String> elements;
     private final Carried carried;
-    /** Elements that were open, and what they have become. */
+    /** The elements that were open, and their targets. */
     final List<String> moved = new ArrayList<>();
 
     final List<String> became = new ArrayList<>();
     private final Set<Visit> ended = new HashSet<>();
     private final Set<String> entered = new HashSet<>();
-    /** Subprocesses of the other model that are around what went over, and were not around it before. */
+    /** Subprocesses in the target model that newly enclose a migrated element. */
     private final Set<String> around = new HashSet<>();
 
-    /** @param elements of this process to those of the other model */
+    /** @param elements maps source element ids to target element ids */
     Migration(Step step, Scope process, ProcessModel target, ModelRef ref, Map<String, String> elements) {
         this.target = target;
         this.ref = ref;
@@ -45,7 +45,7 @@ final class Migration implements Intervention {
         carry(process, target.process());
     }
 
-    /** Whether one may take the other's place: the engine asks no more. */
+    /** Returns whether one element may replace the other, using the same rule as the engine. */
     static boolean isAlike(Node one, Node other) {
         return one.kind() == other.kind()
                 || one.holdsOthers() && other.holdsOthers()
@@ -96,7 +96,7 @@ final class Migration implements Intervention {
                 .forEach(outer -> around.add(outer.id()));
     }
 
-    /** Whether this scope is in that subprocess already, and stays there. */
+    /** Returns whether the scope is already inside the subprocess and stays there. */
     private boolean isAround(Scope scope, Node outer) {
         boolean here = scope.node.id().equals(outer.id())
                 && scope.visit.filter(ended::contains).isEmpty();
@@ -105,7 +105,7 @@ final class Migration implements Intervention {
                         && scope.outer().filter(at -> isAround(at, outer)).isPresent();
     }
 
-    /** A flow that the other model has not is any of those that lead there: joins count them. */
+    /** Maps a flow missing from the target model to any unused incoming flow, since joins only count them. */
     private String flow(String before, Node node) {
         List<String> in = node.in().stream().map(Node.Flow::id).toList();
         return before.isEmpty() || in.contains(before)
@@ -119,13 +119,13 @@ final class Migration implements Intervention {
         before.forEach((id, count) -> counts.merge(elements.getOrDefault(id, id), count, Integer::sum));
     }
 
-    /** What nothing takes the place of has ended. */
+    /** An activity instance without a mapping is cancelled. */
     @Override
     public boolean stops(Visit visit) {
         return ended.contains(visit) || visit.scope.visit.filter(this::stops).isPresent();
     }
 
-    /** What the other model has around what went over is opened for it. */
+    /** A subprocess that newly encloses a migrated element may start. */
     @Override
     public Optional<Begin> begins(Scope scope, Node node) {
         boolean opened =
@@ -138,7 +138,7 @@ final class Migration implements Intervention {
         return false;
     }
 
-    /** What the engine pauses at is not told to move: it goes on inside what was opened around it. */
+    /** Moves tokens at asynchronous continuations into their new scopes, since no move is recorded for them. */
     private void settle(Scope scope, CaseState state) {
         for (Scope.Token token : List.copyOf(scope.tokens)) {
             opened(scope, token.target, state).ifPresent(inside -> {

@@ -57,19 +57,19 @@ public final class ModelReader {
 
     private ModelReader() {}
 
-    /** Processes by key. */
+    /** Parses a file and returns its processes by key. */
     static Map<String, ProcessModel> read(byte[] bpmn) {
         return read(root(bpmn));
     }
 
-    /** @throws org.operaton.bpm.model.xml.ModelException if it is no BPMN */
+    /** @throws org.operaton.bpm.model.xml.ModelException if the file is not valid BPMN */
     public static DomElement root(byte[] bpmn) {
         return Bpmn.readModelFromStream(new ByteArrayInputStream(bpmn))
                 .getDocument()
                 .getRootElement();
     }
 
-    /** Processes by key. */
+    /** Returns the processes under a root element, by key. */
     public static Map<String, ProcessModel> read(DomElement root) {
         Map<String, ProcessModel> processes = new HashMap<>();
         children(root, "process").forEach(process -> {
@@ -88,7 +88,7 @@ public final class ModelReader {
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());
         Optional<Duration> retention = property(process, "retentionDays")
-                .filter(days -> days.matches("[0-9]{1,6}")) // no other is deployed
+                .filter(days -> days.matches("[0-9]{1,6}")) // deployment rejects any other value
                 .map(days -> Duration.ofDays(Long.parseLong(days)))
                 .findFirst();
         boolean exOfficio =
@@ -117,7 +117,7 @@ public final class ModelReader {
         scope.getChildElements().forEach(this::flows);
     }
 
-    /** Boundary events by id, with what they are attached to. */
+    /** Returns the host activity of each boundary event, by event id. */
     private static Map<String, String> hosts(DomElement scope) {
         Map<String, String> hosts = new HashMap<>();
         children(scope, "boundaryEvent").forEach(at -> hosts.put(attribute(at, "id"), attribute(at, "attachedToRef")));
@@ -126,8 +126,8 @@ public final class ModelReader {
     }
 
     /**
-     * A compensation event names its handler by an association, which may stand further out than both; the handler gets
-     * to know what it compensates.
+     * Maps compensation handlers to the activities they compensate. The association that links a handler to its event
+     * may be in a scope outside both.
      */
     private void associations(DomElement scope, Map<String, String> hosts) {
         children(scope, "association").forEach(at -> {

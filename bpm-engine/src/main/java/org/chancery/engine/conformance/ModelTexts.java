@@ -2,10 +2,13 @@ package org.chancery.engine.conformance;
 
 import java.util.Optional;
 
-/** Where the texts of deployed models are fetched. The judge checks that a text has the hash it was asked for. */
+/** Fetches deployed model files. The checker verifies each file against the requested hash. */
 @FunctionalInterface
 public interface ModelTexts {
 
-    /** @param sha256 base64url without padding, as records name a model; empty if the text cannot be had now */
+    /**
+     * @param sha256 unpadded base64url, as in records
+     * @return empty if the file is currently unavailable
+     */
     Optional<byte[]> byHash(String sha256);
 }

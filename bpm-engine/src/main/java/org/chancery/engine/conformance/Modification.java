@@ -7,14 +7,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.chancery.engine.conformance.Order.Place;
 
-/** Visits of a process are cancelled by name, others begun where no token is. */
+/** A process instance modification, which cancels activities by id and starts others that have no token. */
 final class Modification implements Intervention {
 
     private final Scope process;
     private final Set<String> cancelled;
     private final List<Order> orders = new ArrayList<>();
 
-    /** Elements before or behind which a token waited that it cancelled. */
+    /** The elements before or after which it cancelled a waiting token. */
     private final Set<String> waited = new TreeSet<>();
 
     Modification(Step step, Scope process) {
@@ -33,7 +33,7 @@ final class Modification implements Intervention {
         return new TreeSet<>(cancelled);
     }
 
-    /** Elements at which the case goes on by it. */
+    /** Returns the elements at which the modification makes the case continue. */
     Set<String> begun() {
         Set<String> begun = new TreeSet<>();
         for (Order order : orders) {
@@ -49,7 +49,7 @@ final class Modification implements Intervention {
         return begun;
     }
 
-    /** What waits to begin is cancelled without a word of its own. */
+    /** Cancels tokens at asynchronous continuations, for which no transition is recorded. */
     void cancelWaiting(CaseState state) {
         state.scopes().stream().filter(this::isOfProcess).forEach(scope -> {
             scope.tokens.forEach(token -> waited.add(token.target.id()));
@@ -60,7 +60,7 @@ final class Modification implements Intervention {
         });
     }
 
-    /** Unless it was the only token of its process: then the engine tells, once, of the element as if it were stopped. */
+    /** Allows one recorded cancellation of such a token, which the engine emits if it was the process's only one. */
     boolean tellsOfWaiting(String element) {
         return waited.remove(element);
     }
@@ -69,7 +69,7 @@ final class Modification implements Intervention {
         return scope.model == process.model && scope.isWithin(process);
     }
 
-    /** What is named, all inside it, and what is around it once nothing else is there. */
+    /** Cancels the listed activities, everything inside them and any enclosing scope left empty. */
     @Override
     public boolean stops(Visit visit) {
         Optional<Visit> at = Optional.of(visit);
@@ -90,7 +90,7 @@ final class Modification implements Intervention {
         }
         boolean isLedTo =
                 scope.tokens.stream().anyMatch(token -> token.target.id().equals(node.id()));
-        for (Order order : orders) { // they are carried out one after the other
+        for (Order order : orders) { // instructions are executed in order
             if (order.is(Place.BEFORE, node.id())) {
                 orders.remove(order);
                 return Optional.of(Begin.ORDERED);
@@ -114,7 +114,7 @@ final class Modification implements Intervention {
         return found.isPresent();
     }
 
-    /** Behind an asynchronous begin the element is told of later. */
+    /** An element with an asynchronous start appears in a later record, so it is not missing. */
     @Override
     public Set<String> lacking(CaseState state) {
         orders.removeIf(order -> order.place == Place.BEFORE && waits(order.id, state));

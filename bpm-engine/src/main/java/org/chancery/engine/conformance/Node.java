@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An element of a model that a case can visit, or the process itself.
+ * A flow node of a model, or the process itself.
  *
- * @param parent id of what contains it; empty for the process
- * @param attachedTo for a boundary event, the activity; for what compensates, the activity it compensates
- * @param waitsBefore whether the engine may pause before it is begun (asynchronous continuation)
- * @param waitsAfter likewise after it has ended
+ * @param parent id of its container; empty for the process
+ * @param attachedTo the host activity of a boundary event, or the activity that a compensation handler compensates
+ * @param waitsBefore whether it has an asynchronous continuation before it starts
+ * @param waitsAfter whether it has one after it ends
  */
 public record Node(
         String id,
@@ -48,7 +48,7 @@ public record Node(
         CATCH,
         THROW,
         BOUNDARY,
-        /** Something this judge does not know. */
+        /** An element type that the checker does not support. */
         OTHER
     }
 
@@ -70,19 +70,19 @@ public record Node(
     public record Flow(String id, String source, String target, Optional<Expression> condition) {}
 
     /**
-     * What an event waits for or tells.
+     * An event definition.
      *
-     * @param detail of a timer its ISO 8601 text, of a link its name, of a compensation the activity it names
+     * @param detail a timer's ISO 8601 text, a link's name or the activity that a compensation refers to
      */
     public record Event(Trigger trigger, String detail, Optional<Expression> condition, boolean interrupting) {
         static final Event NONE = new Event(Trigger.NONE, "", Optional.empty(), true);
     }
 
     /**
-     * Several instances of an activity.
+     * Multi-instance characteristics.
      *
-     * @param cardinality how many; empty if there is one for each entry of a list
-     * @param list the list's name, as written
+     * @param cardinality the number of instances; empty if there is one per collection entry
+     * @param list the collection's name, as written
      */
     public record Repetition(
             boolean sequential,
@@ -91,7 +91,10 @@ public record Node(
             Optional<Expression> until,
             boolean waitsInside) {}
 
-    /** Which version of what it calls or asks an element means: {@code latest} if empty, {@code deployment}, {@code version}. */
+    /**
+     * The version binding of a called process or decision: {@code latest} if empty, {@code deployment} or
+     * {@code version}.
+     */
     record Binding(String kind, String version) {
         @Override
         public String toString() {
@@ -100,15 +103,16 @@ public record Node(
     }
 
     /**
-     * To whom a user task falls.
+     * The assignment of a user task.
      *
-     * @param separate the steps that must be another person's, as {@code ID} or {@code PROCESS/ID}; also of work outside
+     * @param separate the steps that a different person must perform, as {@code ID} or {@code PROCESS/ID}; also applies
+     *     to external tasks
      */
     record Duty(Set<String> groups, String assignee, boolean persons, Set<String> separate) {
         static final Duty NONE = new Duty(Set.of(), "", false, Set.of());
     }
 
-    /** Which decision a business rule task asks, and where its answer goes: variable to FEEL over decisionResult. */
+    /** The decision that a business rule task calls, and its output mappings: FEEL over decisionResult, by variable. */
     public record Ruling(String decision, String result, Map<String, Expression> outputs) {
         static final Ruling NONE = new Ruling("", "", Map.of());
     }
@@ -125,7 +129,7 @@ public record Node(
         return is(Kind.SUBPROCESS, Kind.EVENT_SUBPROCESS);
     }
 
-    /** Whether this event stops the activity when it comes, and is itself told of in a later record. */
+    /** Returns whether this event cancels the activity immediately but itself appears in a later record. */
     boolean stopsLater(Node activity) {
         return is(Kind.BOUNDARY)
                 && attachedTo.equals(activity.id)
@@ -134,7 +138,7 @@ public record Node(
                 && !triggeredBy(Trigger.COMPENSATION);
     }
 
-    /** A gateway that waits for more than one token. */
+    /** Returns whether this is a gateway that waits for more than one token. */
     public boolean isJoin() {
         return is(Kind.PARALLEL, Kind.INCLUSIVE) && in.size() > 1;
     }
@@ -143,7 +147,7 @@ public record Node(
         return is(Kind.EXCLUSIVE, Kind.PARALLEL, Kind.INCLUSIVE, Kind.EVENT_GATEWAY);
     }
 
-    /** Whether its visit, while it lasts, lets compensation handlers begin. */
+    /** Returns whether compensation handlers may start while this node is active. */
     boolean compensatesOthers() {
         return is(Kind.THROW, Kind.END) && (triggeredBy(Trigger.COMPENSATION) || triggeredBy(Trigger.CANCEL));
     }

@@ -7,19 +7,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Orders about a cluster's nodes (ADR 0023), which concern no case: one administrator proposes, another one, at another
- * node, confirms the same. That the nodes signed it is checked by the nodes themselves, who know each other's keys.
+ * Checks cluster membership changes (ADR 0023), which belong to no case: one administrator proposes, and another on a
+ * different node confirms the same change. The nodes verify the signatures themselves, since they know each other's
+ * keys.
  */
 final class NodeOrders {
 
-    /** Stands where the name of a case does. */
+    /** Used in place of a case name in findings. */
     static final String NAME = "nodes";
 
     private static final String PROPOSED = "nodes-proposed";
     private static final String DECLINED = "nodes-declined";
     private static final String ORDERED = "nodes-ordered";
 
-    /** What waits for a decision, by the signature under it. */
+    /** The undecided proposals, by signature. */
     private final Map<String, String> proposed = new HashMap<>();
 
     static boolean isOne(Step step) {

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.chancery.engine.conformance.Node.Kind;
 import org.chancery.engine.conformance.Node.Trigger;
 
-/** That a case which has not ended has a clock running for it, and that no clock has run out unheard. */
+/** Checks that every open case has a running timer or deadline, and that no timer is overdue. */
 final class Omissions {
 
-    /** What a busy engine may take to hear a timer. */
+    /** The time that a busy engine may take to fire a timer. */
     private static final Duration GRACE = Duration.ofMinutes(10);
 
-    /** A timer that waits. */
+    /** A timer that has yet to fire. */
     private record Waiting(Node timer, Optional<Instant> due) {}
 
     private final CaseState state;
@@ -54,7 +54,7 @@ final class Omissions {
     }
 
     private Stream<Waiting> waiting(Scope scope) {
-        // one that stops all else in its scope stops the clocks of the others too
+        // an interrupting event subprocess also cancels the other event subprocesses' timers
         boolean stopped = scope.visits.stream().anyMatch(visit -> scope.model.interrupts(visit.node));
         Stream<Waiting> events = scope.model.within(scope.node).stream()
                 .filter(node -> !scope.frame && !stopped && node.is(Kind.EVENT_SUBPROCESS))
@@ -68,7 +68,7 @@ final class Omissions {
         Node at = visit.node;
         return scope.model.nodes().values().stream()
                 .filter(node -> node.triggeredBy(Trigger.TIMER))
-                // of several instances none has a timer of its own
+                // boundary timers belong to the multi-instance body, not its instances
                 .filter(node -> !scope.frame
                                 && node.is(Kind.BOUNDARY)
                                 && node.attachedTo().equals(at.id())
@@ -79,7 +79,7 @@ final class Omissions {
                 .flatMap(node -> waiting(node, visit.since, scope, visit.came.get(node.id())));
     }
 
-    /** Nothing if it has come, if at all, as often as it may. */
+    /** Returns the timer, unless it has already fired as often as it may. */
     private Stream<Waiting> waiting(Node timer, Instant since, Scope scope, Coming come) {
         Coming so = Objects.requireNonNullElse(come, Coming.NEVER);
         return clocks.mayCome(timer, scope, so.times() + 1)

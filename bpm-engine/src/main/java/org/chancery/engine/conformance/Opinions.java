@@ -5,20 +5,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What the judges of one node have to say, for as long as witnesses still ask them. Thread-safe. */
+/** Provides the results of this node's conformance checkers while witnesses still use them. Thread-safe. */
 public final class Opinions {
 
     /** Oldest first. */
     private final List<WeakReference<LedgerJudge>> judges = new CopyOnWriteArrayList<>();
 
-    /** Listens to a judge without keeping it alive. @return the same */
+    /**
+     * Registers a checker by weak reference.
+     *
+     * @return the same checker
+     */
     public LedgerJudge heard(LedgerJudge judge) {
         judges.removeIf(handed -> handed.refersTo(null));
         judges.add(new WeakReference<>(judge));
         return judge;
     }
 
-    /** What the judge that has read furthest has to say of a case; of those that read alike, the newest. */
+    /** Returns a case's result from the checker that has read furthest, preferring the newest on a tie. */
     public Optional<CaseJudgement> of(String caseName) {
         return judges.stream()
                 .flatMap(handed -> Optional.ofNullable(handed.get()).stream())

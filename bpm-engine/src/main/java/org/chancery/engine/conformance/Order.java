@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One place at which a modification lets the case go on, until the record tells that it does. */
+/** A modification's instruction to start at one point, pending until the record shows it. */
 final class Order {
 
     enum Place {
@@ -15,9 +15,9 @@ final class Order {
     }
 
     final Place place;
-    /** The element; of {@link Place#ON} the flow. */
+    /** The element id, or the flow id for {@link Place#ON}. */
     final String id;
-    /** Subprocesses that may yet begin around it, one that has several instances also as one of them. */
+    /** The enclosing subprocesses that may still start. A multi-instance one appears twice: body and instance. */
     private final List<String> around = new ArrayList<>();
 
     Order(Place place, String id, ProcessModel model) {
@@ -34,7 +34,7 @@ final class Order {
         return this.place == place && this.id.equals(id);
     }
 
-    /** Whether this subprocess may begin around it; from now on it has. */
+    /** Returns whether this enclosing subprocess may start, and marks it as started. */
     boolean opens(Node node) {
         return around.remove(node.id());
     }

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads what {@link PackedOut} wrote. Whoever keeps the bytes vouches for them, so that what does not fit is a mistake of
- * ours: it fails with a {@link RuntimeException}.
+ * Reads the format written by {@link PackedOut}. The store guarantees the bytes' integrity, so malformed input is a bug
+ * and causes a {@link RuntimeException}.
  */
 final class PackedIn {
 
@@ -58,7 +58,7 @@ final class PackedIn {
         return bytes;
     }
 
-    /** What is counted takes a byte each at least. */
+    /** Validates a length; each item takes at least one byte. */
     private int checked(int count) {
         if (count < 0 || count > in.remaining()) {
             throw new IllegalStateException("the input does not contain " + count + " more items");

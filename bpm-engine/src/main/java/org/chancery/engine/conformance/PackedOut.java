@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** Writes what {@link PackedIn} reads: numbers in as many bytes as they need, texts of whatever records tell. */
+/** Writes the format read by {@link PackedIn}: variable-length integers and arbitrary strings. */
 final class PackedOut {
 
     private static final int SEVEN_BITS = 7;
@@ -24,7 +24,7 @@ final class PackedOut {
         return this;
     }
 
-    /** Also one that is no Unicode: code unit by code unit. */
+    /** Writes UTF-16 code units, so that malformed Unicode is preserved. */
     PackedOut text(String text) {
         number(text.length());
         text.chars().forEach(this::number);
@@ -51,7 +51,7 @@ final class PackedOut {
         return text(model.key()).number(model.version()).text(model.hash());
     }
 
-    /** Without the case, which is known. */
+    /** Writes a finding without its case name, which the reader supplies. */
     PackedOut finding(Finding finding) {
         text(finding.kind().name())
                 .number(finding.leaf())

@@ -13,32 +13,32 @@ import org.camunda.feel.syntaxtree.FunctionInvocation;
 import org.camunda.feel.syntaxtree.ParsedExpression;
 
 /**
- * The part of FEEL that takes hardly longer to compute than to read, whatever a model asks and a record tells: no loops,
- * powers, patterns or functions of its own, and of the others those that answer the same each time and give nothing
- * much larger than they are given, and only of values that are not large themselves: what one decision answers may be
- * given to the next. A judge that computed all could be kept busy for ever by one expression.
+ * The subset of FEEL whose evaluation cost is roughly linear in its size, for any model and record. It excludes loops,
+ * exponentiation, regular expressions and user-defined functions. Built-in functions must be deterministic and return
+ * little more than their input. Value sizes are also limited, because one decision's output can feed the next. Without
+ * these limits, one expression could block a checker indefinitely.
  */
 final class PlainFeel {
 
-    /** Longest expression that is computed, in characters. */
+    /** Maximum length of an expression, in characters. */
     private static final int LONGEST = 10_000;
 
-    /** Most characters, digits, places and entries of a value that goes into an expression or comes out of it. */
+    /** Maximum size of an input or result, counting characters, digits, scale and entries. */
     private static final int HEAVIEST = 10_000;
 
-    /** As much as all names of an expression may bring in together: it may join them, or multiply them. */
+    /** Maximum combined size of an expression's references, since it may concatenate or multiply them. */
     private static final int HEAVIEST_TOGETHER = 100_000;
 
-    /** How deeply brackets may be nested: what reads expressions tries again at each. */
+    /** Maximum bracket depth, because the parser backtracks at each level. */
     private static final int DEEPEST = 12;
 
     /**
-     * How many operations may stand within each other, as those of a long sum do. Each takes of the stack, and how much
-     * depends on the machine: judges must not differ by that.
+     * Maximum depth of nested operations, such as in a long sum. Stack use varies by machine, and checkers must not
+     * disagree because of it.
      */
     private static final int TALLEST = 100;
 
-    /** Classes of FEEL's syntax whose values are no more than their parts. */
+    /** FEEL syntax node classes whose results are no larger than their operands. */
     private static final Set<String> PLAIN = Set.of(
             "Addition",
             "ArithmeticNegation",
@@ -114,7 +114,7 @@ final class PlainFeel {
 
     private PlainFeel() {}
 
-    /** Whether it is short enough to be read. */
+    /** Returns whether the text is short and shallow enough to parse. */
     static boolean isShort(String text) {
         int depth = 0;
         boolean quoted = false;
@@ -135,7 +135,7 @@ final class PlainFeel {
         return text.length() <= LONGEST;
     }
 
-    /** Whether a tree of syntax is plain. */
+    /** Returns whether a syntax tree is within the subset. */
     static boolean is(Object tree) {
         return is(tree, 0);
     }
@@ -164,13 +164,13 @@ final class PlainFeel {
         return true;
     }
 
-    /** Whether an expression that names values so often may be given these. */
+    /** Returns whether these values are small enough for an expression with this many references. */
     static boolean areLight(int names, Collection<?> values) {
         int heaviest = values.stream().mapToInt(PlainFeel::weight).max().orElse(0);
         return heaviest <= HEAVIEST && (long) heaviest * names <= HEAVIEST_TOGETHER;
     }
 
-    /** Whether a value is one to go on with. */
+    /** Returns whether a value is small enough to use. */
     static boolean isLight(Object value) {
         return weight(value) <= HEAVIEST;
     }
@@ -179,7 +179,7 @@ final class PlainFeel {
         return HEAVIEST - left(value, HEAVIEST);
     }
 
-    /** What is left of this many; stops where nothing is, however much the value holds. */
+    /** Subtracts a value's size from the budget, stopping early once the budget is exhausted. */
     private static int left(Object value, int most) {
         return switch (value) {
             case null -> most;

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One process of a model: its elements by id.
+ * A process in a model, with its elements by id.
  *
- * @param publicFacts names of the facts that records tell; others are withheld
- * @param retention for how long after its end a case's personal data have to be kept, if the model says so
- * @param exOfficio whether the office opens its cases of its own motion: whoever does so is no applicant
+ * @param publicFacts names of the facts disclosed in records; others are withheld
+ * @param retention how long a case's personal data must be retained after it ends, if the model specifies it
+ * @param exOfficio whether the office opens its cases itself, so the initiator is not an applicant
  */
 public record ProcessModel(
         Node process,
@@ -26,17 +26,17 @@ public record ProcessModel(
         Optional<Duration> retention,
         boolean exOfficio) {
 
-    /** A node and the elements that a token would pass on its way there, itself left out. */
+    /** A node and the elements that a token would pass from there to a target, excluding the target. */
     public record Way(Node at, List<String> skipped) {}
 
     public Optional<Node> node(String id) {
         return Optional.ofNullable(nodes.get(id));
     }
 
-    /** Whether this element is inside that one, however deep. */
+    /** Returns whether the element is nested at any depth inside the given node. */
     boolean isInside(String id, Node outer) {
         Optional<Node> at = node(id).flatMap(node -> node(node.parent()));
-        // nothing is deeper than there are elements, whatever the file says
+        // bound the depth by the element count, in case the file is cyclic
         for (int left = nodes.size(); at.isPresent() && left > 0; left--) {
             if (at.get().id().equals(outer.id())) {
                 return true;
@@ -52,12 +52,12 @@ public record ProcessModel(
                 .toList();
     }
 
-    /** The start event that opens an event subprocess, or a process or subprocess that begins by itself. */
+    /** Returns the start event of a process, subprocess or event subprocess. */
     public Optional<Node> start(Node scope) {
         return within(scope).stream().filter(node -> node.is(Node.Kind.START)).findFirst();
     }
 
-    /** Whether this event subprocess stops all else in its scope when it begins. */
+    /** Returns whether this is an event subprocess that cancels the rest of its scope when it starts. */
     boolean interrupts(Node event) {
         return event.is(Node.Kind.EVENT_SUBPROCESS)
                 && start(event)
@@ -65,7 +65,7 @@ public record ProcessModel(
                         .isPresent();
     }
 
-    /** The event subprocess of this scope that compensates it, instead of the handlers within. */
+    /** Returns the scope's compensation event subprocess, which replaces the handlers inside it. */
     Optional<Node> compensating(Node scope) {
         return within(scope).stream()
                 .filter(node -> node.is(Node.Kind.EVENT_SUBPROCESS)
@@ -82,7 +82,7 @@ public record ProcessModel(
                 .findFirst();
     }
 
-    /** Where a link event leads to, or comes from. */
+    /** Returns the matching link events of the given kind. */
     public List<Node> links(Node link, Node.Kind kind) {
         return nodes.values().stream()
                 .filter(node -> node.is(kind)
@@ -93,8 +93,8 @@ public record ProcessModel(
     }
 
     /**
-     * Elements from which a token can reach this one, each with the shortest way: breadth first against the flows, from
-     * interrupting boundary events to what they are attached to.
+     * Returns the elements from which a token can reach the target, each with its shortest route. Searches
+     * breadth-first against the flows, and from interrupting boundary events to their hosts.
      */
     public Map<String, Way> waysTo(Node target) {
         Map<String, Way> ways = new LinkedHashMap<>();

@@ -18,16 +18,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The public part of a record (canonical JSON) as far as the judge reads it. What two programs could read in two ways is
- * no record: a name that stands twice, something behind the end, a case whose name is written alike another's once it is
- * signed, a number beyond those that RFC 8785 can write.
+ * The parts of a record's public canonical JSON that the checker reads. Ambiguous input is rejected: duplicate keys,
+ * trailing content, case names that could collide once signed, and numbers outside the range of RFC 8785.
  *
- * @param caseName the one case it is about; empty if there is none or several
- * @param complete whether the transitions stand here, and not only their hash
+ * @param caseName the record's only case; empty if it has none or several
+ * @param complete whether it contains the transitions rather than only their hash
  */
 record PublicRecord(long leaf, String kind, Instant time, String caseName, boolean complete, List<Step> steps) {
 
-    /** The judge reads nothing in which these differ. */
+    /** The supported record versions. They do not differ in anything that the checker reads. */
     private static final Set<Object> VERSIONS = Set.of(2, 3);
 
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -36,24 +35,24 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    /** Reads what others may take for a record. */
+    /** Parses input that other tools might accept as a record. */
     private static final ObjectMapper LENIENT = new ObjectMapper();
 
-    /** No blanks, controls or halves of characters: in signed lists these become others. */
+    /** Excludes spaces, control characters and lone surrogates, which are altered in signed lists. */
     private static final Pattern CASE_NAME = Pattern.compile("(?U)\\p{Graph}{1,200}");
 
-    /** Digits before and behind the point, more than a double has: written out, greater ones fill the memory. */
+    /** Digit limit on each side of the point; above a double's range. Longer numbers could exhaust memory. */
     private static final int MOST_DIGITS = 400;
 
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
-    /** A leaf that is no record of a version this judge knows. */
+    /** Thrown if a leaf is not a record of a supported version. */
     static final class Unreadable extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final transient Set<String> cases;
 
-        /** @param cases that it names, as far as that can be read */
+        /** @param cases the cases it refers to, as far as they can be parsed */
         private Unreadable(String reason, Throwable cause, Set<String> cases) {
             super(reason, cause);
             this.cases = cases;
@@ -94,7 +93,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                     caseName(members),
                     !members.containsKey("transitionsHash"),
                     List.copyOf(steps));
-        } catch (RuntimeException e) { // whatever stands where something else should
+        } catch (RuntimeException e) { // any member with an unexpected type or format
             throw new Unreadable("not a valid record", e, cases(members));
         }
     }
@@ -123,7 +122,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
         }
     }
 
-    /** The cases that a record of whatever version names where this one does. */
+    /** Extracts case names from a record of any version, assuming that they are in the usual members. */
     private static Set<String> cases(Map<String, Object> members) {
         if (members == null) {
             return Set.of();
@@ -162,7 +161,7 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                 members);
     }
 
-    /** Nothing happens after it was recorded, whatever it says. */
+    /** Returns the step's time, capped at the record's time. */
     private static Instant at(Map<String, Object> members, Instant time) {
         Instant at = members.containsKey("at") ? Instant.parse(text(members, "at")) : time;
         return at.isAfter(time) ? time : at;

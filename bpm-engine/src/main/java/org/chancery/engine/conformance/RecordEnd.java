@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** What must be so when a record ends: an engine transaction leaves no token on its way. */
+/** Checks the state at the end of a record: a transaction must leave every token in a wait state. */
 final class RecordEnd {
 
     private final CaseState state;
@@ -37,9 +37,9 @@ final class RecordEnd {
         last.ifPresent(step -> state.scopes().forEach(scope -> goesOn(step, scope)));
     }
 
-    /** Each stop has a ground in the same record. */
+    /** Checks that each cancellation has a cause in the same record. */
     private void stops() {
-        // what is around comes first: its event stopped what is inside as well
+        // outer scopes first, because their event also cancels everything inside
         notes.stopped.stream()
                 .sorted(Comparator.comparingInt(stopped -> stopped.visit().scope.depth()))
                 .forEach(this::forEventToCome);
@@ -49,7 +49,7 @@ final class RecordEnd {
                         stopped.step(), stopped.visit().node.id(), "stopped-without-cause", Map.of()));
     }
 
-    /** What an interrupting event stops is stopped at once; the event itself may come in a later record. */
+    /** An interrupting event cancels immediately, but the event itself may appear in a later record. */
     private void forEventToCome(RecordNotes.Stopped stopped) {
         Visit visit = stopped.visit();
         Scope scope = visit.scope;
@@ -94,7 +94,7 @@ final class RecordEnd {
         }
     }
 
-    /** A join that was left by nobody: behind it the engine may pause, its flows are told of later. */
+    /** Checks a join with no recorded outgoing flow, which is valid only before an asynchronous continuation. */
     private void gathered(Step step, Scope scope, String id) {
         Optional<Node> join = scope.model.node(id).filter(Node::waitsAfter);
         if (join.isPresent()) {

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What one record has told of a case so far; an engine transaction is done or not done as a whole. */
+/** The state collected from one record's transitions for a case, since a transaction is checked as a whole. */
 final class RecordNotes {
 
     /**
-     * A visit that ended before its time, and the step that said so.
+     * A cancelled activity instance and the step that cancelled it.
      *
-     * @param atHost whether an event at it that is told of later could come then
-     * @param inScope the same of what stops all around it
+     * @param atHost whether an asynchronous boundary event could have occurred then
+     * @param inScope the same for the interrupting event subprocesses in its scope
      */
     record Stopped(Visit visit, Step step, LaterEvents.Objections atHost, LaterEvents.Objections inScope) {
         LaterEvents.Objections either() {
@@ -25,20 +25,20 @@ final class RecordNotes {
     }
 
     /**
-     * Flows told apart from the end of the visit they leave.
+     * Flows recorded separately from the end of their source activity.
      *
-     * @param grounds how many grounds for a stop there were before
+     * @param grounds the number of cancellation causes before them
      */
     record Taken(Step step, Scope scope, Node from, List<String> flows, Map<String, Object> facts, int grounds) {}
 
     /**
-     * A finding that does not hold if what is inside the scope was stopped afterwards.
+     * A finding that is dropped if the scope's contents are cancelled later.
      *
-     * @param grounds how many grounds for a stop there were before: none of them stopped this
+     * @param grounds the number of earlier cancellation causes, which do not apply
      */
     record Unless(Scope scope, Node at, int grounds, Runnable finding) {}
 
-    /** Whether it has named an enactment and its two persons. */
+    /** True if the record has identified a release and its proposer and approver. */
     boolean enacted;
 
     final List<Stopped> stopped = new ArrayList<>();
@@ -46,7 +46,7 @@ final class RecordNotes {
     final Map<String, Visit> gone = new HashMap<>();
     final Map<String, List<Object>> told = new HashMap<>();
     final List<Taken> taken = new ArrayList<>();
-    /** What is a deviation unless this record stopped the scope it concerns. */
+    /** Findings that are deviations unless this record cancels their scope. */
     final List<Unless> unlessStopped = new ArrayList<>();
 
     final List<Visit> ruled = new ArrayList<>();
@@ -54,13 +54,13 @@ final class RecordNotes {
     final Map<String, List<DecisionStep>> decisions = new HashMap<>();
     final List<Visit> ended = new ArrayList<>();
     boolean compensated;
-    /** What was done past the model. */
+    /** The modifications and migrations in this record. */
     final List<Intervention> interventions = new ArrayList<>();
 
     /**
-     * A decision that was told, and what the judge found its answer to be: by name.
+     * A recorded decision with the outputs that the checker computed, by name.
      *
-     * @param passedOn what of it the decisions that come after it in the same evaluation get to know
+     * @param passedOn the outputs visible to later decisions in the same evaluation
      */
     record DecisionStep(
             Step step, ModelRef decision, Map<String, Truth> answers, Map<String, Truth> passedOn, boolean several) {
@@ -69,7 +69,7 @@ final class RecordNotes {
         }
     }
 
-    /** The visit to this element that was stopped, most lately. */
+    /** Returns the most recently cancelled instance of the element. */
     Optional<Visit> stopped(Scope scope, String element) {
         return stopped.stream()
                 .map(Stopped::visit)
@@ -78,17 +78,17 @@ final class RecordNotes {
                 .reduce((first, last) -> last);
     }
 
-    /** From now on there is a ground for the stop of this visit and of all inside it. */
+    /** Adds a cause for cancelling this activity instance and everything inside it. */
     void ground(Visit visit) {
         grounds.add(found -> isOf(visit, found));
     }
 
-    /** From now on there is a ground for the stop of all inside this scope. */
+    /** Adds a cause for cancelling everything inside this scope. */
     void ground(Scope scope) {
         grounds.add(found -> found.scope.isWithin(scope));
     }
 
-    /** The visit that now begins stops all else in its scope, but neither itself nor what begins inside it. */
+    /** Adds a cause for cancelling everything in a starting activity's scope, except itself and its contents. */
     void groundBeside(Visit beginning) {
         grounds.add(found -> found.scope.isWithin(beginning.scope) && !isOf(beginning, found));
     }
@@ -97,7 +97,7 @@ final class RecordNotes {
         return found == visit || visit.inside.filter(found.scope::isWithin).isPresent();
     }
 
-    /** Whether something stopped all that is inside the scope after this was noted. */
+    /** Returns whether the scope's contents were cancelled after the finding was deferred. */
     boolean isStopped(Unless noted) {
         Visit inside = new Visit("", noted.at(), noted.scope(), false, "", noted.scope().since);
         return grounds.stream().skip(noted.grounds()).anyMatch(ground -> ground.test(inside));
@@ -107,7 +107,7 @@ final class RecordNotes {
         return grounds.stream().anyMatch(ground -> ground.test(stopped));
     }
 
-    /** The flows taken from this element that this one belongs to: it is not among them twice. */
+    /** Returns the group of taken flows that this step belongs to. A group contains each flow at most once. */
     Taken taken(Step step, Scope scope, Node from) {
         return taken.stream()
                 .filter(found -> found.scope() == scope

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Deviations that are recorded: an authorised person gives the ground of a deviation that was found before, and another
- * one, who did not do it, confirms it. One of the two is an auditor, neither is the applicant. A record that does not keep to this is itself
- * a deviation and records nothing; so is one of a deviation that nobody found, or that is recorded already. These
- * records move nothing in the case: the deviation stays found.
+ * Checks the recording of deviations. An authorised user proposes a reason for an earlier deviation, and another user,
+ * who did not cause it, confirms. One of them must be an auditor, and neither may be the applicant. A step that breaks
+ * these rules, or refers to an unknown or already recorded deviation, is itself a deviation and records nothing. These
+ * steps move no tokens, and the deviation remains a finding.
  */
 final class Recordings {
 
@@ -27,7 +27,7 @@ final class Recordings {
     private final Findings findings;
     private final long seenUntil;
 
-    /** @param seenUntil the entry from which on this judge did not see all of the case */
+    /** @param seenUntil the first entry of the case that could not be checked */
     Recordings(CaseState state, Findings findings, long seenUntil) {
         this.state = state;
         this.findings = findings;
@@ -52,7 +52,7 @@ final class Recordings {
         }
     }
 
-    /** Whoever did not see the entry that is named cannot say that there was nothing to find, or to confirm. */
+    /** If the referenced entry was not checked, a missing deviation or proposal proves nothing. */
     private boolean isUnseen(String code, Step step) {
         return switch (code) {
             case "record-unfounded" ->
@@ -68,7 +68,7 @@ final class Recordings {
         };
     }
 
-    /** Whether this judge lacked a file on which judging the case up to there rests. */
+    /** Returns whether a model needed to check the case up to this entry was missing. */
     private boolean isMissing(long leaf) {
         return findings.all().stream()
                 .anyMatch(found -> found.kind() == Finding.Kind.NOT_JUDGED
@@ -128,7 +128,7 @@ final class Recordings {
         return own ? Optional.of("record-own-act") : Optional.empty();
     }
 
-    /** The proposal that is confirmed: by its entry, about the same deviation, with the same ground. */
+    /** Finds the confirmed proposal, which must match in entry, deviation and reason. */
     private Optional<Finding> proposalOf(Step step) {
         return told(Finding.Kind.PROPOSED, step)
                 .filter(found -> String.valueOf(found.leaf()).equals(number(step, "proposal")))
@@ -148,7 +148,7 @@ final class Recordings {
                         step));
     }
 
-    /** A step without a mark is of before there were any, and about all that share its place. */
+    /** A step that predates fingerprints refers to all deviations with the same entry, element and code. */
     private static boolean isMeant(long leaf, String element, String code, String mark, Step step) {
         String told = step.text("mark");
         return String.valueOf(leaf).equals(number(step, "of"))

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** After a step that nothing led to, moves the token that would have led there, so that one lie is named once. */
+/** After a step without a cause, consumes the nearest upstream token so that the fault is reported only once. */
 final class Repairs {
 
     private final CaseState state;
@@ -31,7 +31,7 @@ final class Repairs {
                                 .filter(visit -> ways.containsKey(visit.node.id()))
                                 .map(visit ->
                                         new Candidate(ways.get(visit.node.id()).skipped(), () -> state.close(visit))),
-                        // before what is left for the first time: that is told of by flows of its own
+                        // prefer these to elements not yet left, whose flows are recorded separately
                         scope.rest.stream()
                                 .flatMap(left -> left.flows().stream()
                                         .flatMap(flow -> skipped(scope, flow, node, ways).stream()
@@ -61,7 +61,7 @@ final class Repairs {
         return new Causes.Cause("", step.at());
     }
 
-    /** What lies between this flow and the node; empty if it does not lead there. */
+    /** Returns the elements between a flow and the node; empty if the flow does not lead there. */
     private static Optional<List<String>> skipped(
             Scope scope, String flow, Node node, Map<String, ProcessModel.Way> ways) {
         return scope.model
@@ -72,7 +72,7 @@ final class Repairs {
                         : Optional.ofNullable(ways.get(target)).map(ProcessModel.Way::skipped));
     }
 
-    /** One of the element's flows was not told of; the others, behind an asynchronous end, may be in later records. */
+    /** Consumes one unrecorded outgoing flow. After an asynchronous end, the others may follow in later records. */
     private static void leave(Scope scope, String ended, Node node, Map<String, ProcessModel.Way> ways) {
         Scope.count(scope.leaving, ended, -1);
         Optional<Node> from = scope.model.node(ended).filter(at -> at.waitsAfter() && !at.is(Node.Kind.EXCLUSIVE));

@@ -21,8 +21,8 @@ import org.camunda.feel.api.FeelEngineApi;
 import org.operaton.bpm.model.bpmn.Bpmn;
 
 /**
- * What decides what this judge says: its own classes and texts, and the versions of the libraries it reads models and
- * evaluates with. What was judged by other rules is judged again, so nobody has to remember to say that a rule changed.
+ * A digest of what determines the checker's results: its own classes and resources, and the versions of its model and
+ * FEEL libraries. Entries checked under another digest are rechecked, so rule changes need no manual version bump.
  */
 final class Rules {
 
@@ -32,7 +32,7 @@ final class Rules {
 
     private Rules() {}
 
-    /** A digest of all that; empty if this program does not find its own classes. */
+    /** Returns the digest; empty if the checker's class files cannot be found. */
     static Optional<String> digest() {
         return DIGEST;
     }
@@ -50,7 +50,7 @@ final class Rules {
     private static Map<String, String> parts(URL here) throws IOException, URISyntaxException {
         Map<String, String> parts = new TreeMap<>();
         if (here.openConnection() instanceof JarURLConnection jar) {
-            jar.setUseCaches(false); // or closing it would close it for others
+            jar.setUseCaches(false); // otherwise closing it would close a shared cached instance
             try (JarFile file = jar.getJarFile()) {
                 file.stream()
                         .filter(entry -> entry.getName().startsWith(PACKAGE) && !entry.isDirectory())
@@ -70,7 +70,7 @@ final class Rules {
         return parts;
     }
 
-    /** Names of their files, which have the versions. */
+    /** Returns the libraries' file names, which include their versions. */
     private static List<String> libraries() {
         return Stream.of(FeelEngineApi.class, Bpmn.class)
                 .map(type -> Optional.ofNullable(type.getProtectionDomain().getCodeSource())

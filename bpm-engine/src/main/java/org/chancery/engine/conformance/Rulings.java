@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.chancery.engine.conformance.DecisionRun.Hit;
 import org.chancery.engine.conformance.DecisionRun.Outcome;
 
-/** Holds a recorded decision against the table: its inputs, the rows hit, its outputs. */
+/** Checks a recorded decision against its table: inputs, matched rules and outputs. */
 final class Rulings {
 
     private final Library library;
@@ -70,7 +70,7 @@ final class Rulings {
         return new ModelRef(String.valueOf(told.get("key")), version, String.valueOf(told.get("model")));
     }
 
-    /** What was decided before in the same evaluation, which the decision that the element asks for ends. */
+    /** Returns the earlier decisions in the current evaluation, which ends with the element's root decision. */
     private List<RecordNotes.DecisionStep> evaluation(String element, String root) {
         List<RecordNotes.DecisionStep> all = notes.decisions.getOrDefault(element, List.of());
         int from = all.size();
@@ -80,7 +80,7 @@ final class Rulings {
         return all.subList(from, all.size());
     }
 
-    /** What a decision rests on is decided before it in the same evaluation, by the same file. */
+    /** Checks that required decisions were evaluated earlier in the same evaluation, from the same file. */
     private void rests(
             Step step,
             List<RecordNotes.DecisionStep> before,
@@ -102,7 +102,7 @@ final class Rulings {
         });
     }
 
-    /** Whether it is a table that nobody deployed, or another version than the task asks. */
+    /** Returns whether the table was never deployed or is not the version that the task is bound to. */
     private boolean isAnother(Step step, Scope scope, ModelRef decision) {
         if (!deployed.isDecision(decision, step)) {
             return true;
@@ -119,7 +119,7 @@ final class Rulings {
         return bound.filter(asked -> !asked).isPresent();
     }
 
-    /** Whether a decision is the one the task asks, or one that it rests on. */
+    /** Returns whether a decision is the task's own or one that it transitively requires. */
     private static boolean reaches(Map<String, Decision> file, String from, String key, Set<String> seen) {
         return from.equals(key)
                 || seen.add(from)
@@ -171,14 +171,14 @@ final class Rulings {
                 several && decision.aggregation().isEmpty());
     }
 
-    /** What decisions have answered before in the same evaluation, also those that this one does not name itself. */
+    /** Returns the outputs of all earlier decisions in the evaluation, including those not directly required. */
     private static Map<String, Truth> answers(List<RecordNotes.DecisionStep> before) {
         Map<String, Truth> answers = new HashMap<>();
         before.forEach(known -> answers.putAll(known.passedOn()));
         return answers;
     }
 
-    /** Told inputs, each held against what the facts told before it give. */
+    /** Checks each recorded input against the value computed from earlier facts. */
     private Map<String, Truth> inputs(Step step, Decision decision, Map<String, Object> told, Facts facts) {
         Map<String, Truth> inputs = new HashMap<>();
         for (Decision.Input input : decision.inputs()) {
@@ -198,7 +198,7 @@ final class Rulings {
                         "input-differs",
                         Map.of("input", name, "told", Values.show(value), "expected", Values.show(computed.value())));
             }
-            // what is told and cannot be held against anything may be anything
+            // a recorded input that cannot be verified is treated as unknown
             inputs.put(
                     input.id(),
                     !computed.known()
@@ -224,7 +224,7 @@ final class Rulings {
         }
     }
 
-    /** With rows in doubt, only a row that cannot apply, or one that must and is not told, is a lie for certain. */
+    /** With uncertain rules, only a recorded rule that cannot match, or a missing one that must, is provably wrong. */
     private static boolean impossible(Decision decision, Outcome outcome, Set<String> told, Set<String> certain) {
         Set<String> possible = new HashSet<>(certain);
         possible.addAll(outcome.doubtful());
@@ -248,7 +248,7 @@ final class Rulings {
         });
     }
 
-    /** Where rows are told, several answers are told one after the other. */
+    /** Returns an output as it is recorded when rules are public: one value per matched rule. */
     private static Truth byRow(Outcome outcome, String name) {
         List<Object> values = new ArrayList<>();
         for (Hit hit : outcome.hits()) {

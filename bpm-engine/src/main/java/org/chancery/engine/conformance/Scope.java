@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.conformance.Node.Kind;
 
-/** A running process, subprocess or frame of several instances: its tokens, open visits and facts. */
+/** A running process, subprocess or multi-instance body, with its tokens, activity instances and facts. */
 final class Scope {
 
-    /** A token that has reached an element which has not been begun. */
+    /** A token at an element that has not started yet. */
     static final class Token {
         final String flow;
         final Node target;
-        /** Whether it was said already that nothing follows. */
+        /** True once its failure to continue has been reported. */
         boolean told;
 
         Token(String flow, Node target) {
@@ -25,22 +25,22 @@ final class Scope {
     }
 
     /**
-     * Flows of an element left once that are yet to be taken, each by itself.
+     * An element's remaining outgoing flows, each to be taken separately.
      *
-     * @param certain whether all of them must be; otherwise nobody can tell which
+     * @param certain true if all must be taken; false if it is unknown which
      */
     record Rest(String from, List<String> flows, boolean certain) {}
 
     /**
-     * Something was stopped for an event behind which the engine pauses.
+     * A cancellation that awaits its asynchronous event.
      *
-     * @param stopped the element's id; this scope's own for all that was in here
-     * @param since when it had begun
+     * @param stopped the cancelled element's id, or this scope's id if all its contents were cancelled
+     * @param since when that element had started
      */
     record Awaited(String stopped, Instant since, LaterEvents.Objections objections) {}
 
     final String tag;
-    /** The visit that this is the inside of; empty for the case's own process. */
+    /** The activity instance that owns this scope; empty for the case's root process. */
     final Optional<Visit> visit;
 
     Node node;
@@ -48,35 +48,35 @@ final class Scope {
     ProcessModel model;
     ModelRef ref;
     final Instant since;
-    /** That it went over to this model while it was open. */
+    /** Present if the scope was migrated to this model while it was open. */
     Optional<Migration.Carried> carried = Optional.empty();
 
     final List<Token> tokens = new ArrayList<>();
     final List<Visit> visits = new ArrayList<>();
-    /** How often what can be compensated was done and not compensated since. */
+    /** The number of uncompensated completions of each compensable activity. */
     final Map<String, Integer> done = new HashMap<>();
-    /** Elements that have ended and whose flows are yet to be taken. */
+    /** Ended elements whose outgoing flows have not been taken yet. */
     final Map<String, Integer> leaving = new HashMap<>();
-    /** Flows whose tokens a join has gathered. */
+    /** The flows whose tokens have arrived at each join. */
     final Map<String, List<String>> gathered = new HashMap<>();
-    /** Elements that were left on some of their flows, the others being taken in records of their own. */
+    /** Elements that have taken some outgoing flows, with the others to follow in separate records. */
     final List<Rest> rest = new ArrayList<>();
 
     final Map<String, Object> facts = new HashMap<>();
-    /** What was stopped for events that are told of later. */
+    /** Cancellations whose events will appear in later records. */
     final List<Awaited> awaited = new ArrayList<>();
 
-    /** Event subprocesses that stop nothing and have begun here, by their ids. */
+    /** The non-interrupting event subprocesses that have started here, by id. */
     final Map<String, Coming> came = new HashMap<>();
 
     boolean begun;
     boolean told;
-    /** The engine pauses behind the last element, so that the end is told of in a later record. */
+    /** True if the last element has an asynchronous continuation, so the scope ends in a later record. */
     boolean endsLater;
-    /** Its own event subprocess compensates it, and says which of the handlers within begin. */
+    /** True if its own event subprocess compensates it and determines which inner handlers start. */
     boolean compensatesItself;
 
-    /** How many instances there are, as the model says; empty before the record tells how many. */
+    /** The instance count according to the model; empty until the count is recorded. */
     Optional<Truth> due = Optional.empty();
 
     int instancesBegun;
@@ -96,7 +96,7 @@ final class Scope {
         return visit.map(opened -> opened.scope);
     }
 
-    /** How many scopes are around this one. */
+    /** Returns the number of enclosing scopes. */
     int depth() {
         return outer().map(at -> at.depth() + 1).orElse(0);
     }
@@ -112,14 +112,14 @@ final class Scope {
         return false;
     }
 
-    /** Whether an event subprocess below the ancestor, here or around this, has taken over what compensates it. */
+    /** Returns whether this or an enclosing scope below the ancestor is compensated by its event subprocess. */
     boolean isInCareOfItself(Scope ancestor) {
         return this != ancestor
                 && (compensatesItself
                         || outer().filter(at -> at.isInCareOfItself(ancestor)).isPresent());
     }
 
-    /** Whether this is the inside of that element, or of something in it, below the ancestor. */
+    /** Returns whether this scope belongs to, or is nested in, the element, searching up to the ancestor. */
     boolean isWithin(String element, Scope ancestor) {
         return this != ancestor
                 && (node.id().equals(element)
@@ -135,7 +135,7 @@ final class Scope {
                 && rest.stream().noneMatch(Rest::certain);
     }
 
-    /** Whatever was on its way here goes no further. */
+    /** Discards all tokens and pending flows and events. */
     void clear() {
         tokens.clear();
         leaving.clear();
@@ -144,7 +144,7 @@ final class Scope {
         rest.clear();
     }
 
-    /** Whether this flow was yet to be taken; from now on it is. */
+    /** Marks a pending flow as taken and returns whether it was pending. */
     boolean takes(String node, String flow) {
         Optional<Rest> open = rest.stream()
                 .filter(found -> found.from().equals(node) && found.flows().contains(flow))
@@ -160,7 +160,7 @@ final class Scope {
         return open.isPresent();
     }
 
-    /** What was stopped for this event, rather where the event could come; from now on it is not awaited there. */
+    /** Consumes a cancellation that awaits this event, preferring one at which the event could occur. */
     Optional<Awaited> awaited(Node event) {
         List<Awaited> found = awaited.stream()
                 .filter(one -> one.objections().byEvent().containsKey(event.id()))
@@ -173,7 +173,7 @@ final class Scope {
         return used;
     }
 
-    /** Facts that what happens here can read: its own and those around it, as far as its process reaches. */
+    /** Returns the facts visible here: this scope's and those of enclosing scopes in the same process. */
     Map<String, Object> known() {
         Map<String, Object> known = node.is(Kind.PROCESS)
                 ? new HashMap<>()
@@ -186,12 +186,12 @@ final class Scope {
         return Facts.of(known(), model.publicFacts());
     }
 
-    /** Begins of visits to this element that are open. */
+    /** Returns the element's open activity instances. */
     List<Visit> open(String element) {
         return visits.stream().filter(open -> open.node.id().equals(element)).toList();
     }
 
-    /** What is open here, in words of the model: ids of elements, each once. */
+    /** Returns the distinct ids of the open elements, comma-separated. */
     String openElements() {
         List<String> open = new ArrayList<>();
         visits.forEach(found -> open.add(found.node.id()));

@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Steps that a model keeps apart are done by different persons, as their keys in the case tell. What a deputy does
- * counts for the absent person too. Whether there was such a substitution, no public record tells.
+ * Checks by their per-case keys that different people perform steps that the model separates. A deputy's action also
+ * counts for the absent user. Public records cannot prove that the substitution existed.
  */
 final class Separation {
 
     private final Findings findings;
 
-    /** By {@code PROCESS/ID}: keys of those who had a hand in it. */
+    /** The keys of the users involved in each step, by {@code PROCESS/ID}. */
     private final Map<String, Set<String>> hands = new HashMap<>();
 
-    /** Likewise: steps that were done and name this one of another process. */
+    /** The completed steps that refer to a step in another process, by that step's {@code PROCESS/ID}. */
     private final Map<String, Set<String>> namedBy = new HashMap<>();
 
     private Optional<Step> stoodIn = Optional.empty();
@@ -40,7 +40,7 @@ final class Separation {
         }
         if (!apart.isEmpty()
                 && step.actor().isEmpty()
-                && !node.is(Node.Kind.USER)) { // of a user task it is said anyway
+                && !node.is(Node.Kind.USER)) { // for a user task, this is reported elsewhere
             findings.deviation(step, node.id(), "nobody", Map.of());
         }
         Set<String> persons = new HashSet<>();
@@ -59,7 +59,7 @@ final class Separation {
                         namedBy.computeIfAbsent(other, key -> new HashSet<>()).add(own));
     }
 
-    /** What it names, and what names it. */
+    /** Returns the steps that this one refers to and those that refer to it. */
     private Set<String> apart(Visit visit) {
         String own = name(visit, visit.node.id());
         Set<String> apart = new TreeSet<>(namedBy.getOrDefault(own, Set.of()));
@@ -75,7 +75,7 @@ final class Separation {
         return written.contains("/") ? written : visit.scope.ref.key() + "/" + written;
     }
 
-    /** Whether its process, or one around it, calls others: a step of these may name any of its own. */
+    /** Returns whether this or an enclosing process calls others, whose steps may refer to any of its own. */
     private static boolean isOneOfSeveral(Scope scope) {
         return scope.model.nodes().values().stream().anyMatch(node -> node.is(Node.Kind.CALL))
                 || scope.outer().filter(Separation::isOneOfSeveral).isPresent();

@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * One transition of a public record, with what its record says for it.
+ * A transition in a public record, with defaults inherited from the record.
  *
- * @param at when it happened, as it tells, but not after its record's time
- * @param recorded its record's time
- * @param visit tag of the visit; empty if it has none or concerns the case's process itself
- * @param scope tag of the enclosing visit; empty for the case's process
+ * @param at its claimed time, capped at the record's time
+ * @param recorded the record's time
+ * @param visit the activity instance's tag; empty if it has none or is the case's root process
+ * @param scope the enclosing activity instance's tag; empty for the root process
  */
 record Step(
         long leaf,
@@ -31,29 +31,29 @@ record Step(
         Optional<Who> actor,
         Map<String, Object> members) {
 
-    /** A transaction that waits for its turn takes seconds. */
+    /** A queued transaction waits only seconds. */
     private static final Duration SOON = Duration.ofMinutes(1);
 
-    /** No transaction lasts longer, and clocks of a group's members differ by less. */
+    /** Upper bound for the duration of a transaction and for clock skew between members. */
     static final Duration LONGEST = Duration.ofMinutes(10);
 
     private static final String FRAME = "#multiInstanceBody";
 
-    /** Who acted: for which organisation, and the person's key within this case. */
+    /** The actor's organisation and per-case key. */
     record Who(String organisation, String key) {}
 
-    /** When it happened, for what counts from then on: a record is made soon after what it tells. */
+    /** Returns the time from which periods count: the claimed time if close to the record's, else the record's. */
     Instant since() {
         boolean soon = Duration.between(at, recorded).compareTo(SOON) <= 0;
         return soon ? at : recorded;
     }
 
-    /** From when on a timer that it sets runs: whoever antedates it by more does not bring the timer forward. */
+    /** Returns the start time for timers that this step sets. Excessive backdating cannot make them fire early. */
     Instant begun() {
         return Duration.between(at, recorded).compareTo(LONGEST) <= 0 ? at : recorded;
     }
 
-    /** The same, not before what the log had told of the time when it was recorded. */
+    /** Returns this step with its times raised to the log's lower bound, if it was recorded earlier. */
     Step notBefore(Instant known) {
         return recorded.isBefore(known)
                 ? new Step(
@@ -74,17 +74,17 @@ record Step(
                 : this;
     }
 
-    /** Whether it is about the frame around several instances. */
+    /** Returns whether the step refers to a multi-instance body. */
     boolean isFrame() {
         return element.endsWith(FRAME);
     }
 
-    /** The element's id in the model, of which the frame around several instances has one of its own. */
+    /** Returns the element's id in the model, without the multi-instance body suffix. */
     String node() {
         return unframed(element);
     }
 
-    /** As {@link #node}, of the element that a flow is told to come from. */
+    /** Like {@link #node}, for the source element of a recorded flow. */
     String from() {
         return unframed(text("from"));
     }

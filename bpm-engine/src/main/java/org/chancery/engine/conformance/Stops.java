@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Visits and processes that end before their time: whether they were open, and what could have stopped them. */
+/** Checks cancelled activity instances and processes: that they were open, and what could have cancelled them. */
 final class Stops {
 
     private final CaseState state;
@@ -21,9 +21,10 @@ final class Stops {
     }
 
     /**
-     * Of a visit without a tag no begin was told: it was stopped in the record in which it began.
+     * Checks a cancellation. An instance without a tag has no recorded start, because it started and was cancelled in
+     * the same record.
      *
-     * @param begin begins such a visit
+     * @param begin starts such an instance
      */
     void stopped(Step step, Function<Step, Optional<Visit>> begin) {
         Optional<Scope> process = state.process(step);
@@ -58,12 +59,12 @@ final class Stops {
                 new RecordNotes.Stopped(visit, step, events.atHost(step, visit), events.inScope(step, visit.scope)));
     }
 
-    /** The engine tells of a subprocess that compensates itself as if it were stopped, under a tag of its own. */
+    /** The engine records a self-compensating subprocess as a cancellation with a new tag. */
     private boolean compensatesItself(Step step) {
         return state.reviveWhole(step.visit(), step.element()).isPresent();
     }
 
-    /** What is inside a visit that is stopped may be told of after it. */
+    /** Remembers removed instances, because children may be recorded after their cancelled parent. */
     private void gone(Visit visit) {
         notes.gone.put(visit.tag, visit);
         visit.inside.ifPresent(inside -> List.copyOf(inside.visits).forEach(this::gone));

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What an entry tells of cases: its steps, or of which cases it does not show them.
+ * A parsed ledger entry: its steps, or the cases whose steps it does not disclose.
  *
- * @param hidden why it does not show what happened; empty if it does
- * @param cases that it is about, in the order in which it names them
- * @param time of its record, if there is one
+ * @param hidden the reason its steps are unavailable; empty if they are available
+ * @param cases its cases, in order of appearance
+ * @param time the record's time, if it is a record
  */
 record Telling(long leaf, Optional<String> hidden, Set<String> cases, List<Step> steps, Optional<Instant> time) {
 

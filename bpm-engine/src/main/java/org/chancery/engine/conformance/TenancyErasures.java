@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Erasures of what a device reported of a household (ADR 0056), which concern no case: one person requests, another one
- * confirms the same, and what is destroyed is what was confirmed. Who acts is named anew in each record of no case, so
- * that these two are the ones who acted, and data officers, the records are believed.
+ * Checks tenancy erasures (ADR 0056), which belong to no case: one user requests, another confirms the same terms, and
+ * exactly the confirmed keys are destroyed. Actors get a new pseudonym in each record without a case, so the records
+ * are trusted on whether these two users acted and are data officers.
  */
 final class TenancyErasures {
 
-    /** Stands where the name of a case does. */
+    /** Used in place of a case name in findings. */
     static final String NAME = "households";
 
     private static final String REQUESTED = "tenancy-erasure-requested";
@@ -21,7 +21,7 @@ final class TenancyErasures {
     private static final String CONFIRMED = "tenancy-erasure-confirmed";
     private static final String ERASED = "tenancy-erased";
 
-    /** @param confirmedBy empty while it waits */
+    /** @param confirmedBy empty until it is confirmed */
     private record Told(String keys, String ground, String requestedBy, String confirmedBy) {
 
         static Told by(Step step) {
@@ -44,7 +44,7 @@ final class TenancyErasures {
         }
     }
 
-    /** By id, those that are neither declined nor carried out on every voter. */
+    /** The erasures that are neither declined nor completed on every voter, by id. */
     private final Map<String, Told> open = new TreeMap<>();
 
     static boolean isOne(Step step) {

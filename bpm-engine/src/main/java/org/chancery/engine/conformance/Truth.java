@@ -3,11 +3,11 @@ package org.chancery.engine.conformance;
 import java.util.Set;
 
 /**
- * What became of a computation on public facts.
+ * The result of evaluating an expression on public facts.
  *
- * @param value its value; meaningless if something was missing
- * @param missing names of the withheld facts it asks for
- * @param reason code of why it could not be judged; empty if it could
+ * @param value the value; meaningless if the result is unknown
+ * @param missing names of the withheld facts that it needs
+ * @param reason code of the reason it could not be evaluated; empty if it could
  */
 public record Truth(Object value, Set<String> missing, String reason) {
 

@@ -4,10 +4,10 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares values as records hold them: numbers by value, whether written as number or text; {@code null} as text. */
+/** Compares recorded values: numbers numerically, even if stored as strings, and {@code null} as a string. */
 public final class Values {
 
-    /** Characters shown of a value. */
+    /** Maximum number of characters in a formatted value. */
     private static final int LONGEST = 400;
 
     private Values() {}
@@ -40,7 +40,7 @@ public final class Values {
         }
     }
 
-    /** For words that are signed: not longer than anybody reads. */
+    /** Formats a value for signed messages, truncating long ones. */
     public static String show(Object value) {
         String shown = switch (value) {
             case null -> "null";

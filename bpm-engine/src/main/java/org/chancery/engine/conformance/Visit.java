@@ -5,29 +5,29 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** One visit to an element, from its begin to its end. */
+/** An activity instance in a replayed case. */
 final class Visit {
 
     final String tag;
     Node node;
     Scope scope;
-    /** Whether this is the frame around several instances, not one of them. */
+    /** True for a multi-instance body, false for one of its instances. */
     final boolean frame;
-    /** The flow on which the token came; empty if it came otherwise. */
+    /** The flow on which the token arrived; empty if it did not arrive on a flow. */
     String via;
-    /** Since when it waits: an event behind a gateway waits as long as the gateway. */
+    /** The start of its wait. An event after an event-based gateway inherits the gateway's. */
     final Instant since;
-    /** What is inside: for a subprocess, a called process, several instances. */
+    /** The inner scope of a subprocess, called process or multi-instance body. */
     Optional<Scope> inside = Optional.empty();
-    /** Events beside it that have come, by their ids. */
+    /** The non-interrupting boundary events that have occurred, by id. */
     final Map<String, Coming> came = new HashMap<>();
-    /** Key of the person who holds the task; empty if nobody does. */
+    /** The assignee's key; empty if the task is unassigned. */
     String holder = "";
-    /** For which organisation that person took it; empty if that is not told. */
+    /** The organisation for which the assignee claimed the task; empty if not recorded. */
     String holderOrganisation = "";
-    /** Whether it was begun by hand for something inside it that has not begun yet. */
+    /** True if it was started manually to enclose an element that has not started yet. */
     boolean hollow;
-    /** Whether the process that a call activity calls has ended. */
+    /** True once a call activity's process has ended. */
     boolean answered;
 
     Visit(String tag, Node node, Scope scope, boolean frame, String via, Instant since) {

@@ -9,15 +9,15 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.engine.register.RegisterTables;
 
 /**
- * Has the ledger tell, in full, each year's calendar by which this node counts, unless it is the one that was told last:
- * transition {@code calendar-set}, of no case. So log and witnesses sign it, whether it was shipped or is the office's.
+ * Records each year of this node's calendar in full as a {@code calendar-set} transition without a case, unless it is
+ * unchanged. The log and its witnesses thus sign both bundled and office-defined calendars.
  */
 public record CalendarRecords(Transactions transactions, InstantSource clock) {
 
-    /** By year, the hash that was told last. */
+    /** The register of the last recorded hash per year. */
     private static final String REGISTER = "chancery.calendar";
 
-    /** For a node that has come to lead. */
+    /** Records the calendar. Called when a node becomes leader. */
     public void tell(Counting counting) {
         transactions.run(connection -> {
             counting.years().forEach((year, days) -> tell(connection, year, days));

@@ -17,7 +17,7 @@ import org.chancery.engine.gate.VersionInForce;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
-/** The clock of one case within the running transaction, which has it to itself: rows, record and process together. */
+/** A case's legal clock, locked for the current transaction. Updates its rows, record and process together. */
 public final class CaseClock {
 
     private final Connection connection;
@@ -49,9 +49,9 @@ public final class CaseClock {
     }
 
     /**
-     * Starts it, and closes the one that the case had.
+     * Starts the clock, closing any previous one.
      *
-     * @return whether its dates rest on a calendar that is still to be confirmed
+     * @return whether its deadlines depend on an unconfirmed calendar
      */
     public boolean start(Limits limits, Counting counting) {
         Course course = Course.started(limits, now);
@@ -60,7 +60,7 @@ public final class CaseClock {
         return keep(course, counting).provisional();
     }
 
-    /** Gives a case dates alone. */
+    /** Sets fixed deadlines on a case without a clock. */
     public void set(Instant promised, Instant statutory) {
         if (kept.flatMap(Kept::course).isPresent()) {
             throw new IllegalStateException("cannot set fixed deadlines on a case that has a clock");
@@ -69,7 +69,7 @@ public final class CaseClock {
         record.transitions().deadlines(promised, statutory);
     }
 
-    /** The case ends, and with it a pause. */
+    /** Closes the clock and any active pause when the case ends. */
     public void close() {
         if (kept.isEmpty() ) {
             return;
@@ -111,9 +111,9 @@ public final class CaseClock {
     }
 
     /**
-     * Records what has come about by time alone. The row says what was recorded, so no leader does it again.
+     * Records expired pauses and limits. The row tracks what was recorded, so no leader repeats it.
      *
-     * @return whether a pause has run out
+     * @return whether a pause has expired
      */
     boolean catchUp() {
         if (kept.orElseThrow().ended().isPresent()) {
@@ -147,7 +147,7 @@ public final class CaseClock {
     private static Counted count(Course course, Counting counting) {
         Instant statutory = counting.end(course.from(), course.statutory(), course.pauses());
         Instant promised = counting.end(course.from(), course.limits().promised(), course.pauses());
-        if (promised.isAfter(statutory)) { // limits in different kinds of days, around holidays
+        if (promised.isAfter(statutory)) { // possible around holidays if the limits use different kinds of day
             promised = statutory;
         }
         Counting.Excerpt calendar = counting.calendar(course.from(), statutory);

@@ -12,7 +12,7 @@ import org.chancery.engine.Limits;
 import org.chancery.engine.casefile.CaseTransitions;
 import org.chancery.engine.gate.Transition;
 
-/** What the ledger is told of a clock: enough to count again without us (ADR 0033). */
+/** Records clock events in the ledger, with enough data to recalculate deadlines independently (ADR 0033). */
 record ClockRecord(CaseTransitions transitions) {
 
     void started(Course course, Counting counting) {
@@ -39,7 +39,7 @@ record ClockRecord(CaseTransitions transitions) {
         transitions.add(of("clock-resumed", pause));
     }
 
-    /** The pause has lasted as long as it may, which moves no date. */
+    /** Records that a pause reached its maximum length, which changes no deadline. */
     void lapsed(Pause pause) {
         transitions.add(of("clock-lapsed", pause));
     }
@@ -53,7 +53,7 @@ record ClockRecord(CaseTransitions transitions) {
                 transitions.of("clock-escalated").with("limit", limit.name()).with("due", due.toString()));
     }
 
-    /** The dates that follow from all that was told before, and the calendar by which they do. */
+    /** Records the deadlines that result from the earlier events, and the calendar used. */
     void dates(Dates dates, Counting.Excerpt excerpt) {
         transitions.add(telling(transitions.deadlinesOf(dates.promised(), dates.statutory()), excerpt));
     }
@@ -78,7 +78,7 @@ record ClockRecord(CaseTransitions transitions) {
         return days.count() + " " + days.kind();
     }
 
-    /** Null, which adds no member, for none. */
+    /** Returns null for an empty list, which omits the member. */
     private static List<String> texts(List<LocalDate> days) {
         return days.isEmpty() ? null : days.stream().map(LocalDate::toString).toList();
     }

@@ -20,10 +20,10 @@ import org.chancery.engine.deadline.ClockTable.Kept;
 import org.chancery.engine.task.Standing;
 
 /**
- * What speaks against somebody's act on a clock; nothing if they may. Screens offer what the engine allows, since both
- * ask here.
+ * Authorises a user's actions on a clock; each check returns an error, or empty if allowed. The UI and the engine both
+ * use it, so the UI offers exactly the allowed actions.
  *
- * @param groups those in which their position lets them work on this case
+ * @param groups the groups in which the user's position lets them work on this case
  * @param applicant person id
  */
 record ClockRights(Actor actor, Set<String> groups, String applicant, Optional<Kept> kept, Instant now) {
@@ -79,7 +79,7 @@ record ClockRights(Actor actor, Set<String> groups, String applicant, Optional<K
                 : Optional.of(new NotPermitted("clock.other-office", Map.of("group", office)));
     }
 
-    /** What is late stays late. */
+    /** An expired statutory limit cannot be paused or extended. */
     private Optional<EngineException> over() {
         return unless(!now.isAfter(kept.orElseThrow().dates().statutory()), "clock.over");
     }

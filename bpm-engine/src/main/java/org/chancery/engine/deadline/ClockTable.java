@@ -20,16 +20,16 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Limits;
 import org.chancery.engine.casefile.Sql;
 
-/** The table {@code CH_CLOCK}, and the columns of {@code CH_CASE} that lists read of it. */
+/** Accesses {@code CH_CLOCK} and the clock columns of {@code CH_CASE} that lists read. */
 final class ClockTable {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /**
-     * The clock of a case.
+     * A case's stored clock.
      *
-     * @param course empty if the case has dates alone
-     * @param closedLate when it, or a clock that the case had before, was last closed late
+     * @param course empty if the case has only fixed dates
+     * @param closedLate when this or an earlier clock of the case was last closed late
      */
     record Kept(Dates dates, Optional<Course> course, Optional<Instant> ended, Optional<Instant> closedLate) {}
 
@@ -39,12 +39,12 @@ final class ClockTable {
         this.connection = connection;
     }
 
-    /** Whoever changes a clock, or ends its case, has the case's row first: so they come one after the other. */
+    /** Locks the case row, which serialises clock changes and the end of the case. */
     void lock(String number) {
         Sql.ask(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", row -> true, number);
     }
 
-    /** Empty if the case has no deadline. */
+    /** Returns the case's clock; empty if it has no deadline. */
     Optional<Kept> of(String number) {
         return Sql.ask(
                         connection,
@@ -57,7 +57,7 @@ final class ClockTable {
                 .findFirst();
     }
 
-    /** Cases of which something is to be recorded by now, the longest due first. */
+    /** Returns the cases with a clock event due, longest overdue first. */
     List<String> due(Instant now, int most) {
         return Sql.ask(
                 connection,
@@ -97,7 +97,7 @@ final class ClockTable {
                 number);
     }
 
-    /** After which moment there is something to record unasked. */
+    /** Returns the time of the next escalation or pause expiry. */
     private static Optional<Instant> next(Course course, Dates dates) {
         return Stream.concat(
                         Arrays.stream(Limit.values())
@@ -111,7 +111,7 @@ final class ClockTable {
         Sql.change(connection, "update CH_CASE set CLOSED_LATE_AT_ = ? where NUMBER_ = ?", at, number);
     }
 
-    /** Nothing more is to be recorded of it. */
+    /** Marks the clock as having no further events to record. */
     void rest(String number) {
         Sql.change(connection, "update CH_CLOCK set NEXT_AT_ = ? where CASE_NUMBER_ = ?", Optional.empty(), number);
     }

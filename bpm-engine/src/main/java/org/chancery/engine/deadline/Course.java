@@ -11,9 +11,9 @@ import org.chancery.engine.Limits;
 import org.chancery.engine.Limits.Days;
 
 /**
- * All that has happened to a clock since it was started; its dates follow from this and the calendar.
+ * The events of a clock since it started. Together with the calendar, they determine its deadlines.
  *
- * @param open whether the end of its last pause is still to be recorded
+ * @param open whether the end of its last pause has yet to be recorded
  */
 record Course(
         Limits limits,
@@ -32,7 +32,7 @@ record Course(
         return extended ? new Days(law.count() + limits.extension(), law.kind()) : law;
     }
 
-    /** A pause ends at its time, also if no leader was there to record it. */
+    /** A pause expires on time even if no leader was available to record it. */
     boolean isPaused(Instant now) {
         return open && !now.isAfter(pauses.getLast().until());
     }
@@ -52,7 +52,7 @@ record Course(
     Course resumed(Instant at) {
         List<Pause> all = new ArrayList<>(pauses);
         Pause last = all.removeLast();
-        // The clock of a new leader may be a little behind that of the last.
+        // A new leader's clock may be slightly behind the previous leader's.
         all.add(new Pause(last.ground(), last.from(), at.isBefore(last.from()) ? last.from() : at));
         return new Course(limits, from, List.copyOf(all), false, extended, escalated);
     }

@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.chancery.engine.Deadlines.Limit;
 
 /**
- * The dates of a case as its row has them.
+ * A case's stored deadlines.
  *
- * @param atRisk from when on; empty if the case has dates alone
- * @param provisional whether they rest on a calendar that is still to be confirmed
+ * @param atRisk the start of the warning period; empty if the case has only fixed dates
+ * @param provisional whether they depend on an unconfirmed calendar
  */
 record Dates(Instant promised, Instant statutory, Optional<Instant> atRisk, boolean provisional) {
 

@@ -22,10 +22,10 @@ import org.chancery.engine.notice.Herald;
 import org.chancery.engine.rights.CaseRights;
 
 /**
- * The face of deadlines.
+ * Implements the SLA service.
  *
- * @param counting empty if no service of this node starts clocks
- * @param ahead by the id of a task and its department: how many come before it in the queue
+ * @param counting empty if no service on this node starts clocks
+ * @param ahead returns the number of tasks ahead in the queue, given a task id and its department
  */
 public record DeadlineDesk(
         Transactions transactions,

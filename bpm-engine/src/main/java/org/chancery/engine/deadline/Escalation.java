@@ -9,12 +9,12 @@ import org.chancery.engine.notice.Herald;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records that limits are over and that pauses have run out. With nothing to do it is one look into an index. */
+/** Records expired limits and pauses. When nothing is due, it costs one index lookup. */
 public record Escalation(Transactions transactions, InstantSource clock) implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Escalation.class);
 
-    /** At closing time many fall due at once; other rounds must get their turn meanwhile. */
+    /** Many cases become due at closing time, and must not starve other background tasks. */
     private static final int AT_A_TIME = 200;
 
     @Override
@@ -33,7 +33,7 @@ public record Escalation(Transactions transactions, InstantSource clock) impleme
                 }
                 return number;
             });
-        } catch (EngineException.Failed e) { // it stays the first in line, and must not keep the others waiting
+        } catch (EngineException.Failed e) { // it stays at the head of the queue and must not block the others
             LOG.error("Could not update the clock of case {}; will retry", number, e);
         }
     }

@@ -19,8 +19,8 @@ import org.operaton.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.operaton.bpm.model.xml.instance.ModelElementInstance;
 
 /**
- * What goes with a clock in the case's own process: the variables {@link Limits#PROMISED_DUE} and {@link
- * Limits#STATUTORY_DUE}, and each open task and waiting timer whose date is just one of these.
+ * Synchronises a case's root process with its clock: the variables {@link Limits#PROMISED_DUE} and
+ * {@link Limits#STATUTORY_DUE}, and each open task and timer whose date is exactly one of them.
  */
 final class Followers {
 
@@ -51,9 +51,9 @@ final class Followers {
         }
     }
 
-    /** Walks the executions, since a query would miss what this transaction has made. */
+    /** Walks the execution tree, because a query would miss entities created in this transaction. */
     private void move(ExecutionEntity execution) {
-        // Whoever moves this token just now may open a task with the date of before: one of us two acts again.
+        // Forces a conflict with a concurrent transaction that could create a task with the old date.
         execution.forceUpdate();
         for (TaskEntity task : execution.getTasks()) {
             Optional.ofNullable(task.getTaskDefinition().getDueDateExpression())

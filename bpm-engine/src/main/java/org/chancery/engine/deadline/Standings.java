@@ -13,7 +13,7 @@ import org.chancery.engine.Limits.Days;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.deadline.ClockTable.Kept;
 
-/** How cases stand in time at one moment. */
+/** Computes the deadline status of cases at a given time. */
 record Standings(Connection connection, Optional<Counting> counting, Instant now) {
 
     Optional<Standing> of(Actor actor, CaseFile file) {

@@ -19,10 +19,10 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.model.DeployedFiles;
 import org.operaton.bpm.engine.impl.persistence.entity.SuspensionState;
 
-/** What a running case waits for, read from its tokens and the queue of the department. */
+/** Determines what a running case is waiting for, from its tokens and the department's queue. */
 record Waits(Connection connection, DeployedFiles files, ToIntBiFunction<String, String> ahead) {
 
-    /** Of executions only those of whole processes name their root. */
+    /** Only process instance executions store their root id. */
     private static final String OF_CASE = " join ACT_RU_EXECUTION e on e.ID_ = t.EXECUTION_ID_"
             + " join ACT_RU_EXECUTION p on p.ID_ = e.PROC_INST_ID_ where p.ROOT_PROC_INST_ID_ = ?";
 
@@ -31,7 +31,7 @@ record Waits(Connection connection, DeployedFiles files, ToIntBiFunction<String,
     private record Open(
             String id, Reason reason, String definitionId, String element, String group, Optional<Instant> due) {}
 
-    /** To be got after the transaction: the queue is counted in memory, for which one may have to wait. */
+    /** Returns a supplier to call after the transaction, because counting the in-memory queue may block. */
     Supplier<Waiting> of(Actor reader, CaseFile file) {
         List<Open> tasks = tasks(file);
         Open open = step("ACT_RU_INCIDENT", "ACTIVITY_ID_", Reason.STUCK, file)
@@ -60,7 +60,7 @@ record Waits(Connection connection, DeployedFiles files, ToIntBiFunction<String,
                 .contains(SUSPENDED);
     }
 
-    /** The least urgent first: it will be done last. */
+    /** Returns the open tasks, least urgent first, since that one will be completed last. */
     private List<Open> tasks(CaseFile file) {
         return Sql.ask(
                 connection,

@@ -16,7 +16,7 @@ import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.task.Standing;
 
-/** A supervisor's lists, of their own seat. A paused case is not about to be late; one that was late stays so. */
+/** Queries watchlists within a supervisor's own scope. A paused case is not at risk, but a late one stays late. */
 record WatchLists(Connection connection, Standings standings) {
 
     private static final String RUNNING = "c.ENDED_AT_ is null and c.PAUSED_AT_ is null";

@@ -1,2 +1,2 @@
-/** The legal clock of cases: limits, lawful pauses, and who is late. */
+/** The legal clock of cases: time limits, permitted pauses and overdue cases. */
 package org.chancery.engine.deadline;

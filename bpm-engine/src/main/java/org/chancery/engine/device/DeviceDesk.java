@@ -30,10 +30,10 @@ import org.chancery.engine.hash.Sha256;
 import org.chancery.engine.identity.Acting;
 import org.chancery.ledger.PersonKeys;
 
-/** The face of devices. Its transitions are of no case, and tell how many devices and the hash of their ids. */
+/** Implements the device service. Its transitions have no case and contain a device count and a hash of the ids. */
 public final class DeviceDesk implements Devices {
 
-    /** Whose key, among those of persons, all devices' keys are derived from. */
+    /** The id of the subject key from which all device keys are derived. */
     private static final String ROOT = "keys-of-devices";
 
     private static final int MOST_FOUND = 200;
@@ -52,7 +52,7 @@ public final class DeviceDesk implements Devices {
     public void enrol(Actor actor, String ticket, List<String> ids, String gateway) {
         admit(actor, "devices.administrators-only", Role.ADMINISTRATOR);
         SortedSet<String> named = checked(ids);
-        secrets.create(ROOT); // waits for a quorum of its own: before the transaction, then
+        secrets.create(ROOT); // needs a separate quorum round, so do it before the transaction
         String issue = issue(actor, ticket);
         act(actor, connection -> {
             DeviceTable table = new DeviceTable(connection);
@@ -139,8 +139,9 @@ public final class DeviceDesk implements Devices {
     }
 
     /**
-     * Asking to create the secret refuses where finding it would say "none" while its store has no leader, and every
-     * device would pass for revoked. After a restore without the keys of persons it is a new one, which no device has.
+     * Derives the credentials. Uses create rather than find for the root secret: while the key store has no leader,
+     * find would return nothing and every device would appear revoked, whereas create fails. After a restore without
+     * subject keys the secret is new, so no device's key matches.
      */
     private List<Credential> credentials(List<Row> rows) {
         if (rows.isEmpty()) {
@@ -186,7 +187,7 @@ public final class DeviceDesk implements Devices {
         return Digests.hash(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** One at a time, so that changes are committed in the order of their numbers and the twin misses none. */
+    /** Synchronised so that changes commit in sequence order and the twin misses none. */
     private synchronized void act(Actor actor, Consumer<Connection> change) {
         Acting.as(
                 actor,

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.chancery.engine.Devices.Device;
 import org.chancery.engine.casefile.Sql;
 
-/** The devices, within one transaction. */
+/** Accesses the device table within one transaction. */
 record DeviceTable(Connection connection) {
 
     private static final String CONTAINS = " from CH_DEVICE where position(? in lower(ID_)) > 0";

@@ -1,2 +1,2 @@
-/** The register of the city's devices, and their keys (ADR 0050). */
+/** The registry of the city's devices and their keys (ADR 0050). */
 package org.chancery.engine.device;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.chancery.engine.Dispatch.Access;
 import org.chancery.engine.casefile.Sql;
 
-/** The table {@code CH_TWIN_ACCESS}. */
+/** Accesses {@code CH_TWIN_ACCESS}. */
 record AccessTable(Connection connection) {
 
     void insert(String job, String entity, Access access) {

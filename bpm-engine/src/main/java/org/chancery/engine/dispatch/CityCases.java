@@ -22,12 +22,12 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.gate.Digests;
 
-/** The cases that have the twin where others have an applicant, as the engine's history tells them. */
+/** Queries the engine's history for cases that have the twin in place of an applicant. */
 record CityCases(Connection connection) {
 
     private static final String TWIN = ControlRoom.TWIN.personId();
 
-    /** Under which {@code CH_CASE} knows the key; an applicant's keys are hashed otherwise. */
+    /** Hashes an idempotency key for {@code CH_CASE}. Applicants' keys are hashed differently. */
     static String hashed(String key) {
         return Digests.hash(("ex officio\n" + key).getBytes(StandardCharsets.UTF_8));
     }
@@ -45,7 +45,11 @@ record CityCases(Connection connection) {
             Timestamp ended,
             Optional<Instant> due) {}
 
-    /** Two questions, however many they are. @param moment empty for now */
+    /**
+     * Finds the open cases with two queries, regardless of their number.
+     *
+     * @param moment empty for now
+     */
     List<CityCase> openAt(Optional<Instant> moment) {
         long at = moment.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
         String open = " where c.APPLICANT_ = ? and c.STARTED_AT_ <= ? and (c.ENDED_AT_ is null or c.ENDED_AT_ > ?)";
@@ -97,7 +101,7 @@ record CityCases(Connection connection) {
                 .map(Timestamp::toInstant);
     }
 
-    /** Of the visits that were under way, those that enclosed no other. */
+    /** Returns the elements of the active instances that have no children. */
     private static List<String> tokens(List<Visit> visits) {
         Set<String> enclosing = visits.stream().map(Visit::parent).collect(Collectors.toSet());
         return visits.stream()
@@ -150,7 +154,7 @@ record CityCases(Connection connection) {
                 most);
     }
 
-    /** Joins a variable of the case itself. */
+    /** Returns an SQL join for a variable of the case's root process. */
     private static String variable(String as, String name) {
         return " join ACT_HI_VARINST %1$s on %1$s.PROC_INST_ID_ = c.ROOT_ID_ and %1$s.EXECUTION_ID_ = c.ROOT_ID_ and %1$s.NAME_ = '%2$s'"
                 .formatted(as, name);

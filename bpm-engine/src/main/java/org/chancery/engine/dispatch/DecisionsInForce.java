@@ -14,7 +14,7 @@ import org.chancery.engine.gate.Digests;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.repository.DecisionDefinition;
 
-/** The newest version of each decision. Its file is read once. For any thread. */
+/** Evaluates the latest version of a decision and caches its parsed file. Thread-safe. */
 final class DecisionsInForce {
 
     private record Read(String definitionId, int version, String sha256, Decision table) {}

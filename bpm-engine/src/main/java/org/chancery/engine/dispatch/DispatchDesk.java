@@ -24,7 +24,7 @@ import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** {@link Dispatch} over one engine. */
+/** Implements {@link Dispatch} for one engine. */
 public final class DispatchDesk implements Dispatch {
 
     private final Transactions transactions;
@@ -34,7 +34,7 @@ public final class DispatchDesk implements Dispatch {
     private final Jobs jobs;
     private final UnaryOperator<String> ground;
 
-    /** @param ground refuses a reason that looks as if it named a person */
+    /** @param ground rejects a reason that appears to identify a person */
     public DispatchDesk(
             EngineConfig config,
             OwnShard shard,
@@ -68,7 +68,7 @@ public final class DispatchDesk implements Dispatch {
             throw new EngineException.NotPermitted("city.openers-only", Map.of());
         }
         if (facts.get("reason") instanceof String reason && !reason.isEmpty()) {
-            ground.apply(reason); // it stands in a table, and no erasure reaches it
+            ground.apply(reason); // it is stored in a table that erasure does not cover
         }
         ServiceStops.requireOpen(shard, transactions, service);
         UUID record = ActId.next().orElseGet(UUID::randomUUID);

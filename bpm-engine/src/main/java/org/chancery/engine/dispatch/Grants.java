@@ -14,7 +14,7 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.Template;
 
-/** What closed cases have granted. */
+/** Queries what closed cases have granted. */
 record Grants(Connection connection, DeployedFiles files) {
 
     private record Closed(String number, String service, String root, String definition, Instant at) {}

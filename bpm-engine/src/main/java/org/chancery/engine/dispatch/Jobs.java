@@ -34,7 +34,7 @@ import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.externaltask.ExternalTaskQueryBuilder;
 import org.operaton.bpm.engine.externaltask.LockedExternalTask;
 
-/** The external tasks that the twin does, as a worker within the node. For any thread. */
+/** Fetches and completes external tasks for the twin, which is an in-process worker. Thread-safe. */
 record Jobs(
         ExternalTaskService tasks,
         DeployedFiles files,
@@ -74,7 +74,7 @@ record Jobs(
     void finish(Job job, Map<String, Object> results) {
         Map<String, Object> plain = new HashMap<>(results);
         boolean personal = plain.values().removeIf(Dispatch.Personal.class::isInstance);
-        if (personal) { // making a key waits for a quorum of its own: before the transaction, then
+        if (personal) { // creating a key needs a separate quorum round, so do it before the transaction
             String person = transactions.run(connection -> person(connection, job));
             if (!keys.erased(person)) {
                 keys.create(person);
@@ -118,7 +118,7 @@ record Jobs(
                 .orElseThrow(() -> new EngineException.NotFound("case", job.caseNumber()));
     }
 
-    /** In the transaction that hands the values to the case: there is neither without the other. */
+    /** Records the access in the transaction that gives the values to the case, so both commit or neither. */
     private void tellAccess(Connection connection, Job job, Set<String> read) {
         CaseFile file = file(connection, job);
         Access access = new Access(
@@ -138,7 +138,7 @@ record Jobs(
         asTwin(connection -> {
             ExternalTask task =
                     tasks.createExternalTaskQuery().externalTaskId(job.id()).singleResult();
-            if (task != null) { // else its case has gone another way
+            if (task != null) { // otherwise the case has taken another path
                 int left = Objects.requireNonNullElse(task.getRetries(), ATTEMPTS) - 1;
                 tasks.handleFailure(job.id(), worker, reason, Math.max(left, 0), AGAIN_AFTER.toMillis());
             }
@@ -146,7 +146,7 @@ record Jobs(
         });
     }
 
-    /** As the engine keeps them. Who applied, and which case it is, nobody sets. */
+    /** Converts values to engine types and drops reserved variables such as the applicant and case number. */
     static Map<String, Object> variables(Map<String, Object> values) {
         Map<String, Object> variables = new HashMap<>();
         values.forEach((name, value) -> variables.put(

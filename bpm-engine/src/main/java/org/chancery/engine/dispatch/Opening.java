@@ -16,7 +16,7 @@ import org.chancery.engine.model.DeployedModels;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
-/** Opens a case of the office's own motion. The twin stands where others have an applicant; the record names who did it. */
+/** Opens a case on the office's own initiative. The twin replaces the applicant; the record identifies the actor. */
 final class Opening {
 
     private final RuntimeService runtime;
@@ -31,7 +31,7 @@ final class Opening {
         this.clock = clock;
     }
 
-    /** Does nothing if the key has opened one. */
+    /** Opens the case, unless one already exists for the key. */
     void open(Connection connection, String service, Map<String, Object> facts, String key) {
         if (new CityCases(connection).number(key).isPresent()) {
             return;

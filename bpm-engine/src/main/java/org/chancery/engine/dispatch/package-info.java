@@ -1,2 +1,2 @@
-/** The cases of the city: opened of the office's own motion, and worked for by the twin. */
+/** City cases, which the office opens on its own initiative and whose external tasks the twin executes. */
 package org.chancery.engine.dispatch;

@@ -5,7 +5,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException.NotPermitted;
 
-/** Who is admitted to the workbench. */
+/** Authorises access to the workbench. */
 public final class Analysts {
 
     private Analysts() {}

@@ -7,7 +7,7 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 
-/** What a draft may hold. All of it stays with every voter for good. */
+/** Enforces limits on draft content, because every voter stores it permanently. */
 final class Bounds {
 
     static final int MOST_OPEN = 200;
@@ -15,7 +15,7 @@ final class Bounds {
     static final int MOST_COMMENTS = 1_000;
     static final int LONGEST_ID = 255;
 
-    /** No folders: such a name becomes one in an archive, and in an address. */
+    /** No directory separators, because file names are used in archives and URLs. */
     private static final Pattern FILE =
             Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.() -]{0,119}\\.(bpmn|dmn|form|properties|scenario)");
 
@@ -49,7 +49,7 @@ final class Bounds {
         return key;
     }
 
-    /** The text without the blanks around it. */
+    /** Returns the stripped text after checking its length. */
     static String text(String text, int longest) {
         String stripped = text.strip();
         if (stripped.isEmpty() || stripped.length() > longest) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.chancery.engine.Drafts.Comment;
 import org.chancery.engine.casefile.Sql;
 
-/** The comments on one draft, within one transaction. */
+/** Accesses the comments on one draft within one transaction. */
 record CommentTable(Connection connection, String draft) {
 
     List<Comment> all() {
@@ -26,7 +26,7 @@ record CommentTable(Connection connection, String draft) {
                 draft);
     }
 
-    /** @param place how many there are before it; two may have one time */
+    /** @param place the number of earlier comments; needed because timestamps can be equal */
     void insert(Comment comment, int place) {
         Sql.change(
                 connection,

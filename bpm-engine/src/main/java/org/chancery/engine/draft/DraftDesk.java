@@ -28,8 +28,8 @@ import org.chancery.engine.identity.Acting;
 import org.chancery.engine.model.DeployedModels;
 
 /**
- * The face of drafts. Its transitions are of no case, and tell of a draft only its id: what an office is thinking about
- * is not public before it is proposed.
+ * Implements the draft service. Its transitions have no case and disclose only the draft id, because an office's plans
+ * are not public until they are proposed.
  */
 public record DraftDesk(
         Transactions transactions, DeployedModels models, List<ServiceBundle> shipped, InstantSource clock)
@@ -256,7 +256,7 @@ public record DraftDesk(
         void make(Connection connection, String id);
     }
 
-    /** @return the id of the record, and of what it made */
+    /** @return the id of the record, which is also the id of the created item */
     private String making(Actor actor, Making making) {
         UUID record = ActId.next().orElseGet(UUID::randomUUID);
         String id = RecordId.text(record);

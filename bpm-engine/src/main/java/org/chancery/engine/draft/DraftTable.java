@@ -14,7 +14,7 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.casefile.Sql;
 
-/** The drafts, within one transaction. */
+/** Accesses drafts within one transaction. */
 public record DraftTable(Connection connection) {
 
     private static final String ALL = "select * from CH_MODEL_DRAFT ";
@@ -25,7 +25,7 @@ public record DraftTable(Connection connection) {
     }
 
     /**
-     * Keeps other transactions from the draft until this one ends.
+     * Locks the draft until the transaction ends.
      *
      * @throws NotPermitted if it is closed
      */

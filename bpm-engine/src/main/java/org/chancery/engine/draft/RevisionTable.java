@@ -17,7 +17,7 @@ import org.chancery.engine.EngineException.NotFound;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.casefile.Sql;
 
-/** The revisions of drafts, within one transaction. Each holds only the files that it changed. */
+/** Accesses draft revisions within one transaction. Each stores only the files that it changed. */
 public record RevisionTable(Connection connection) {
 
     public ModelFiles files(Edition.Drafted revision) {
@@ -36,7 +36,7 @@ public record RevisionTable(Connection connection) {
         return new ModelFiles(files);
     }
 
-    /** The newest first. */
+    /** Returns the draft's revisions, newest first. */
     public List<Revision> all(String draft) {
         Map<Integer, List<String>> changed = Sql.ask(
                         connection,
@@ -60,7 +60,7 @@ public record RevisionTable(Connection connection) {
                 draft);
     }
 
-    /** @param files all that the draft has from then on */
+    /** @param files all files of the new revision */
     void insert(String draft, Revision revision, ModelFiles files) {
         long number = revision.number();
         Sql.change(
@@ -94,7 +94,7 @@ public record RevisionTable(Connection connection) {
                 (long) revision.revision());
     }
 
-    /** Names of the files that were added, changed or removed. */
+    /** Returns the names of the files that were added, changed or removed. */
     static List<String> changed(ModelFiles before, ModelFiles after) {
         SortedSet<String> names =
                 new TreeSet<>(before.with(after.texts()).texts().keySet());

@@ -13,7 +13,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.casefile.Sql;
 
-/** Texts by their hash, each kept once however many revisions have it. */
+/** Stores file contents by hash, once each regardless of how many revisions use them. */
 public record TextTable(Connection connection) {
 
     /** @return its {@linkplain ModelFiles#hash(String) hash} */
@@ -28,7 +28,7 @@ public record TextTable(Connection connection) {
         return hash;
     }
 
-    /** @throws EngineException.Failed if the row is missing, or was changed behind the engine's back */
+    /** @throws EngineException.Failed if the row is missing or was modified outside the engine */
     public String get(String hash) {
         return Sql.ask(connection, "select DEFLATED_ from CH_MODEL_TEXT where HASH_ = ?", row -> row.getBytes(1), hash)
                 .stream()

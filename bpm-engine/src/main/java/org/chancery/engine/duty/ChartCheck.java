@@ -12,7 +12,7 @@ import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.Shards;
 import org.chancery.engine.organisation.ChartTables;
 
-/** What a department or position must be; all that is wrong with one is told at once. */
+/** Validates a department or position and reports all problems at once. */
 final class ChartCheck {
 
     private static final int LONGEST_NAME = 100;
@@ -70,7 +70,7 @@ final class ChartCheck {
         return position.jurisdictions().isEmpty() || within(position.jurisdictions(), department.jurisdictions());
     }
 
-    /** Each may be empty, for all. */
+    /** Returns whether one set of jurisdictions is covered by another. An empty set means all. */
     static boolean within(Set<String> inner, Set<String> outer) {
         return outer.isEmpty()
                 || !inner.isEmpty()

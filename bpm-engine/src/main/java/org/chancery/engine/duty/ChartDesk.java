@@ -19,7 +19,7 @@ import org.chancery.engine.identity.Duty;
 import org.chancery.engine.organisation.ChartTables;
 import org.chancery.engine.organisation.StaffTable;
 
-/** Departments, positions, and who has which. Records tell codes in public; names and persons stay in their rows. */
+/** Manages departments, positions and their holders. Records disclose codes; names and people stay in the rows. */
 record ChartDesk(OrganisationActs acts) {
 
     Chart chart(Actor actor) {
@@ -85,7 +85,7 @@ record ChartDesk(OrganisationActs acts) {
         });
     }
 
-    /** Whoever had it would be confined no longer. */
+    /** Removes a vacant position. Removing an occupied one would lift its holders' restrictions. */
     void removePosition(Actor administrator, String code) {
         record(administrator, connection -> {
             if (new StaffTable(connection).all().stream().map(Member::position).anyMatch(code::equals)) {

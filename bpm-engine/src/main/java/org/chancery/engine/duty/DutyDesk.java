@@ -9,7 +9,7 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.task.TaskDesk;
 
-/** The face of duties. */
+/** Implements the organisation service. */
 public final class DutyDesk implements Duties {
 
     private final Handovers handovers;

@@ -13,10 +13,10 @@ import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.identity.Duty;
 import org.chancery.engine.organisation.StaffTable;
 
-/** Keeps the list of staff as the accounts say. The record tells how many, and names nobody in public. */
+/** Synchronises the staff list with the accounts. The public record contains only a count. */
 record Enrolment(OrganisationActs acts) {
 
-    /** As a model may name a group; no task is offered to any other. */
+    /** Valid group names in models. Tasks are never offered to other groups. */
     static final String GROUP = "[a-z][a-z0-9-]{0,63}";
 
     void enrol(List<Actor> people) {
@@ -49,7 +49,7 @@ record Enrolment(OrganisationActs acts) {
         return accounts.size();
     }
 
-    /** A provider of identities may tell of any group at all, and its name may say something about the person. */
+    /** Drops unrelated groups, because an identity provider may send any, and their names may be personal data. */
     private static Actor atWork(Actor person) {
         List<String> groups = Duty.departments(person).stream()
                 .filter(group -> group.matches(GROUP))

@@ -15,7 +15,7 @@ import org.chancery.engine.task.TaskDesk;
 import org.chancery.engine.task.TaskRights;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
-/** Gives tasks to others. Whether they may have them, the guard inside the engine decides. */
+/** Assigns and delegates tasks. The guard inside the engine decides whether the recipient is eligible. */
 record Handovers(TaskDesk tasks) {
 
     void assign(Actor actor, String taskId, String to) {
@@ -46,7 +46,7 @@ record Handovers(TaskDesk tasks) {
         });
     }
 
-    /** @return false if they hold it already */
+    /** @return false if the user is already the assignee */
     private boolean hand(Connection connection, TaskEntity task, TaskRights rights, String to) {
         if (rights.duty().groups().isEmpty()) {
             throw new NotPermitted("task.of-applicant", Map.of());

@@ -14,14 +14,14 @@ import org.chancery.engine.identity.Acting;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.engine.task.DutySession;
 
-/** Reads the organisation from any shard, and changes it in the main one, one act after the other. */
+/** Reads the organisation from any shard, and serialises changes to it on the main shard. */
 record OrganisationActs(Transactions transactions, OwnShard shard, Clock clock) {
 
     <T> T read(Function<Connection, T> question) {
         return transactions.run(connection -> DutySession.organisation(connection, question));
     }
 
-    /** @param act returns what its record tells */
+    /** @param act returns the transition to record */
     void record(Actor actor, Function<Connection, Transition> act) {
         Acting.as(
                 actor,
@@ -31,7 +31,7 @@ record OrganisationActs(Transactions transactions, OwnShard shard, Clock clock) 
                 }));
     }
 
-    /** Its rules span rows that may not be there yet, so all acts wait for the row that every ledger begins with. */
+    /** Locks a row that every ledger has from genesis, because the rules span rows that may not exist yet. */
     <T> T inTurn(Function<Connection, T> act) {
         if (!shard.isMain()) {
             throw new NotPermitted("shards.organisation-in-main", Map.of());

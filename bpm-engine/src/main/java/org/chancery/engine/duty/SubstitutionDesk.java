@@ -23,7 +23,7 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.organisation.StaffTable;
 import org.chancery.engine.organisation.SubstitutionTable;
 
-/** Who stands in for whom. Who is away when is their own affair: records commit to it and tell none of it. */
+/** Manages substitutions. Absences are private, so records commit to them without disclosing them. */
 record SubstitutionDesk(OrganisationActs acts, DeployedModels models, Clock clock) {
 
     private static final Duration SHOWN_AFTER = Duration.ofDays(30);
@@ -65,7 +65,7 @@ record SubstitutionDesk(OrganisationActs acts, DeployedModels models, Clock cloc
         return new Cover(asked.absent(), asked.deputy(), from, asked.until(), Set.copyOf(asked.services()));
     }
 
-    /** @param other one that ends after this one begins */
+    /** @param other a substitution that ends after this one starts */
     private static void refuseClash(Cover cover, Cover other) {
         if (!other.from().isBefore(cover.until())) {
             return;
@@ -124,7 +124,7 @@ record SubstitutionDesk(OrganisationActs acts, DeployedModels models, Clock cloc
                 || staff.find(one.cover().absent()).filter(answersFor).isPresent();
     }
 
-    /** A supervisor lends nobody more than they oversee themselves. */
+    /** A supervisor cannot grant a deputy more than their own scope. */
     private static Predicate<Member> answersFor(Actor actor, StaffTable staff) {
         Member own = staff.present(actor);
         return member -> member.personId().equals(actor.personId())

@@ -1,2 +1,2 @@
-/** Who works where, who stands in for whom, and handing tasks over. */
+/** The organisation chart, substitutions and task reassignment. */
 package org.chancery.engine.duty;

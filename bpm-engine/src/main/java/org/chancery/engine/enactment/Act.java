@@ -25,7 +25,7 @@ import org.chancery.ledger.Committed;
 import org.chancery.ledger.Ledger;
 
 /**
- * One transaction in a person's name, which knows the id that its record will have.
+ * A transaction on behalf of a user, whose record id is known in advance.
  *
  * @param record that id
  */
@@ -59,9 +59,9 @@ record Act(Connection connection, Ledger ledger, Actor actor, Instant now, Strin
     }
 
     /**
-     * Takes an enactment to a state, and tells of it.
+     * Moves a release to a state and records the transition.
      *
-     * @param more members of the transition
+     * @param more additional members of the transition
      */
     void step(String enactment, String service, State state, String reason, Map<String, ?> more) {
         table().step(enactment, state, actor, now, reason, record);
@@ -82,7 +82,7 @@ record Act(Connection connection, Ledger ledger, Actor actor, Instant now, Strin
         new DraftTable(connection).setState(enactment.draft(), state, now);
     }
 
-    /** Of the transition that tells of a state, e.g. {@code enactment-in-force}. */
+    /** Returns the transition type for a state, e.g. {@code enactment-in-force}. */
     static String type(State state) {
         return "enactment-" + state.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

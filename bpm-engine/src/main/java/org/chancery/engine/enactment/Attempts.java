@@ -28,7 +28,7 @@ import org.chancery.ledger.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Refused attempts to change what is in force. So few are recorded that nobody can fill the ledger with them. */
+/** Records denied attempts to change the active models. Rate-limited so that they cannot fill the ledger. */
 public final class Attempts {
 
     private static final Logger LOG = LoggerFactory.getLogger(Attempts.class);
@@ -36,13 +36,13 @@ public final class Attempts {
     private static final Duration SPAN = Duration.ofHours(1);
     private static final int MOST_IN_SPAN = 100;
 
-    /** Anybody may have many accounts of a citizen; with those they must not crowd out what the staff tried. */
+    /** Lower limit for citizens, who can create many accounts and must not crowd out attempts by staff. */
     private static final int MOST_BEFORE_CITIZENS = 20;
 
     private static final int LISTED = 100;
     private static final String HELD_BACK = "chancery.shipped-held-back";
 
-    /** Refusals for who somebody is; one for what the files are is no attempt. */
+    /** Only authorisation errors count as attempts; invalid files do not. */
     private static final Set<String> FOR_THE_PERSON = Set.of(
             "workbench.analysts-only", "model.deploy-not-permitted", "enactment.same-person", OnlyEnacted.REFUSAL);
 
@@ -57,9 +57,9 @@ public final class Attempts {
     }
 
     /**
-     * The same face, which records whom it refuses.
+     * Wraps a service so that its denials are recorded.
      *
-     * @param ways by the names of those methods that are attempts; each takes the actor first
+     * @param ways entry point by name of each monitored method, whose first parameter must be the actor
      */
     public <T> T watching(Class<T> face, T own, Map<String, Way> ways) {
         return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (proxy, method, args) -> {
@@ -76,7 +76,7 @@ public final class Attempts {
         }));
     }
 
-    /** Not under the id of the act that was refused, which would count as done then. */
+    /** Uses a new record id; under the rejected command's id, that command would count as executed. */
     private void recordAside(Actor actor, Way way) {
         try {
             Beforehand.run(() -> record(actor, way));
@@ -99,7 +99,11 @@ public final class Attempts {
         });
     }
 
-    /** Once for each content. @param files their hash */
+    /**
+     * Records a skipped bundle, once per content.
+     *
+     * @param files the hash of its files
+     */
     void heldBack(String service, String files) {
         UUID record = UUID.randomUUID();
         ActId.under(

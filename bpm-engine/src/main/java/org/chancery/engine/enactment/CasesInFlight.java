@@ -18,10 +18,10 @@ import org.chancery.engine.shard.ShardCopy;
 import org.chancery.ledger.Ledger;
 
 /**
- * A round of each shard's leader: orders the migration of its own cases when a transitional rule says so. The batches
- * and a register say how far it has come, so the next leader orders just the rest.
+ * A background task on each shard's leader that submits the case migrations required by releases. Progress is stored in
+ * the batches and a register, so the next leader submits only the rest.
  *
- * @param ledger of this shard
+ * @param ledger this shard's ledger
  */
 public record CasesInFlight(OwnShard shard, Ledger ledger, Transactions transactions, InstantSource clock)
         implements Runnable {
@@ -40,7 +40,10 @@ public record CasesInFlight(OwnShard shard, Ledger ledger, Transactions transact
         }
     }
 
-    /** Empty if only a row says so, which the audit names: the records would bear the names of two persons. */
+    /**
+     * Returns the release only if the ledger confirms its approval, since the migration records will name both users. A
+     * row without such a record is reported by the audit.
+     */
     private static Optional<Enactment> approved(EnactmentTable table, String id) {
         EnactmentTable.Kept kept = table.get(id);
         return kept.migration()
@@ -59,7 +62,7 @@ public record CasesInFlight(OwnShard shard, Ledger ledger, Transactions transact
                         enacted.base().orElseThrow().version(),
                         enacted.version().orElseThrow().version(),
                         enacted.terms().renamed()));
-        shard.betweenFilings(() -> true); // whatever is filed from here on has the new version
+        shard.betweenFilings(() -> true); // cases submitted after this point use the new version
         boolean more = true;
         while (more) {
             more = Acting.as(approver, () -> transactions.run(connection -> orderNext(connection, rule, enacted)));

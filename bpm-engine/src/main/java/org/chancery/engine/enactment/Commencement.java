@@ -33,15 +33,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deploys what is approved when its date has come: in the leader's next round, or before the next filing, whichever is
- * first. One record deploys it and says that it is in force, so the next leader finds it done or finds it waiting.
- * Whatever changes enactments or what is in force takes its turn here.
+ * Deploys approved releases on their effective date, in the leader's next background run or before the next
+ * application, whichever is first. One record both deploys a release and marks it active, so a failover cannot leave it
+ * half done. All changes to releases and active versions are serialised here.
  */
 public final class Commencement {
 
     private static final Logger LOG = LoggerFactory.getLogger(Commencement.class);
 
-    /** For the main shard's leader, which may be another node: longer than its rounds are apart. */
+    /** The wait for the main shard's leader, possibly another node. Longer than its background interval. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final Duration AGAIN = Duration.ofMillis(100);
@@ -78,21 +78,22 @@ public final class Commencement {
         return attempts;
     }
 
-    /** Deploys the services of this release, as far as they replace nothing of the office's own. */
+    /** Deploys the bundled services, except those that would replace the office's own versions. */
     public synchronized void deployShipped() {
         shipped.deploy(this);
     }
 
-    /** For the main shard's leader: one short question if nothing is due. */
+    /** Deploys due releases on the main shard's leader. Costs one short query if none is due. */
     public void round() {
         due().forEach(this::commence);
     }
 
     /**
-     * For a filing that was refused, perhaps by law that should be in force no more; not within a transaction.
+     * Ensures that due releases are deployed, after an application was rejected by a possibly outdated version. Must be
+     * called outside a transaction.
      *
-     * @return whether anything was due
-     * @throws EngineException.NotCurrent if the main shard's leader has not deployed in time what is due
+     * @return whether any release was due
+     * @throws EngineException.NotCurrent if the main shard's leader did not deploy it in time
      */
     public boolean settle() {
         if (due().isEmpty()) {
@@ -111,7 +112,9 @@ public final class Commencement {
         return true;
     }
 
-    /** At the end of a filing's transaction: whether no other version has taken the place of this one, or should have. */
+    /**
+     * Returns whether the version is neither replaced nor due to be. Called at the end of a submission's transaction.
+     */
     public boolean stillHolds(Connection filing, Edition.Deployed version) {
         Function<Connection, Boolean> question = main -> EnactmentTable.holds(main, version, clock.instant());
         return shard.isMain() ? question.apply(filing) : shard.copies().main().read(question);
@@ -160,7 +163,7 @@ public final class Commencement {
         return new RevisionTable(act.connection()).files(enactment.evidence().revision());
     }
 
-    /** @return the id of its record */
+    /** @return the record id */
     synchronized String act(Actor actor, Consumer<Act> act) {
         return Act.of(transactions, ledger, clock, actor, act);
     }

@@ -34,10 +34,10 @@ import org.chancery.engine.model.Lineage;
 import org.chancery.engine.operation.TransitionalRule;
 import org.chancery.engine.shard.OwnShard;
 
-/** What has to hold for a proposal, for its approval, and again on its date. To be asked within a transaction. */
+/** Checks the preconditions for proposing, approving and deploying a release. Must be used in a transaction. */
 record Conditions(DeployedModels models, Lineage lineage, OwnShard shard, Dates dates) {
 
-    /** Of all ids of a mapping; a batch keeps twice as much. */
+    /** Maximum total length of a mapping's ids. A batch can store twice as much. */
     private static final int LONGEST_MAPPING = 10_000;
 
     static void require(Optional<Obstacle> obstacle) {
@@ -94,7 +94,10 @@ record Conditions(DeployedModels models, Lineage lineage, OwnShard shard, Dates 
         return unless(enactment.state() == wanted, "enactment.decided");
     }
 
-    /** A person has one id, by whichever way they sign in (ADR 0034). Later revisions count too. */
+    /**
+     * Excludes the proposer and the author of any revision, even later ones. A user has one id for all sign-in methods
+     * (ADR 0034).
+     */
     static Optional<Obstacle> ofPerson(Connection connection, Actor actor, Enactment proposed) {
         boolean author = new RevisionTable(connection)
                 .all(proposed.draft()).stream().anyMatch(saved -> saved.by().equals(actor.personId()));
@@ -106,7 +109,7 @@ record Conditions(DeployedModels models, Lineage lineage, OwnShard shard, Dates 
                 .or(() -> unless(draft.last().equals(evidence.revision()), "enactment.draft-changed"));
     }
 
-    /** They replace their base, and nothing else. */
+    /** Checks that the files replace their base version and nothing else. */
     Optional<Obstacle> ofFiles(
             Connection connection, String service, Optional<Edition.Deployed> base, ModelFiles files) {
         return unless(Lineage.newest(connection, service).equals(base), "enactment.base-replaced")
@@ -116,7 +119,10 @@ record Conditions(DeployedModels models, Lineage lineage, OwnShard shard, Dates 
                         .map(key -> new Obstacle("enactment.foreign", Map.of("key", key))));
     }
 
-    /** Until a cut-over, cases move on; those that cannot be migrated then are listed, and stay. */
+    /**
+     * Checks the migration policy. Cases move on before a cut-over, so any that cannot be migrated then are listed and
+     * skipped.
+     */
     Optional<Obstacle> ofRule(EnactmentTable table, Edition.Drafted revision, Terms terms, Instant now) {
         Draft draft = new DraftTable(table.connection()).get(revision.draft());
         if (terms.rule() == Rule.KEEP) {

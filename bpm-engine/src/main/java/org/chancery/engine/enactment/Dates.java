@@ -14,18 +14,18 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.EngineException.InvalidInput.Problem;
 
 /**
- * The days of an enactment as moments.
+ * Converts a release's dates to instants.
  *
- * @param zone the office's
+ * @param zone the office's time zone
  */
 record Dates(ZoneId zone) {
 
-    /** @param now stands for 'at once' */
+    /** @param now used if the release is effective immediately */
     Instant due(Terms terms, Instant now) {
         return terms.effective().map(this::start).orElse(now);
     }
 
-    /** Empty if cases keep their version. */
+    /** Returns the migration time; empty if running cases stay on their version. */
     Optional<Instant> migration(Terms terms, Instant now) {
         return switch (terms.rule()) {
             case KEEP -> Optional.empty();
@@ -34,13 +34,13 @@ record Dates(ZoneId zone) {
         };
     }
 
-    /** Nothing comes into force for a time in which cases were filed under other law. */
+    /** Returns whether a date has passed. A release cannot apply to a period in which another version was used. */
     boolean havePassed(Terms terms, Instant now) {
         return Stream.concat(terms.effective().stream(), terms.cutOver().stream())
                 .anyMatch(day -> !start(day).isAfter(now));
     }
 
-    /** @throws InvalidInput unless they can be proposed now */
+    /** @throws InvalidInput if the dates cannot be proposed now */
     void require(Terms terms, Instant now) {
         LocalDate today = LocalDate.ofInstant(now, zone);
         if (terms.effective().filter(day -> !isSoonAfter(today, day)).isPresent()) {

@@ -39,7 +39,7 @@ import org.chancery.engine.draft.RevisionTable;
 import org.chancery.engine.enactment.EnactmentTable.Kept;
 import org.chancery.engine.operation.TransitionalRule;
 
-/** The face of enactments. */
+/** Implements the release service. */
 public final class EnactmentDesk implements Enactments {
 
     private final Commencement commencement;
@@ -51,7 +51,7 @@ public final class EnactmentDesk implements Enactments {
     private final Scenarios scenarios;
     private final UnaryOperator<String> publicText;
 
-    /** @param publicText gives a text as it may stand in the ledger, or refuses it */
+    /** @param publicText validates and normalises text for the public ledger */
     public EnactmentDesk(
             Commencement commencement, Checks checks, Scenarios scenarios, UnaryOperator<String> publicText) {
         this.commencement = commencement;
@@ -83,7 +83,7 @@ public final class EnactmentDesk implements Enactments {
         });
     }
 
-    /** Whoever asked has checked them too; but the rules of the node that leads are the ones that will deploy them. */
+    /** Validates the files again, because the leader's rules are the ones that apply at deployment. */
     private ModelFiles requireSound(Actor actor, Edition.Drafted revision) {
         ModelFiles files = read(actor, table -> new RevisionTable(table.connection()).files(revision));
         int errors = checks.of(actor, files).errors().size();

@@ -30,9 +30,9 @@ import org.chancery.engine.draft.DraftTable;
 import org.chancery.ledger.Ledger;
 
 /**
- * The enactments and their steps, within one transaction of the main shard.
+ * Accesses releases and their steps within one transaction on the main shard.
  *
- * @param ledger the main one, in which the steps' records are looked up
+ * @param ledger the main ledger, in which the steps' records are looked up
  */
 record EnactmentTable(Connection connection, Ledger ledger) {
 
@@ -41,8 +41,8 @@ record EnactmentTable(Connection connection, Ledger ledger) {
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS);
 
     /**
-     * @param due from when it is in force; empty until it is approved
-     * @param migration when its cases are migrated; empty until then, and if they keep their version
+     * @param due the effective time; empty until approval
+     * @param migration the migration time; empty until approval, or if cases stay on their version
      */
     record Kept(Enactment enactment, Optional<Instant> due, Optional<Instant> migration) {}
 
@@ -62,7 +62,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
         return ask("STATE_ = ? and SERVICE_ = ?", state, service);
     }
 
-    /** Ids of those that are approved, and whose date has come. */
+    /** Returns the ids of approved releases whose effective time has arrived. */
     static List<String> due(Connection connection, Instant now) {
         return Sql.ask(
                 connection,
@@ -72,7 +72,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
                 now);
     }
 
-    /** Whether none is due, and this version is the newest. One statement, since each filing asks it. */
+    /** Returns whether no release is due and the version is the latest. One query, since every submission runs it. */
     static boolean holds(Connection connection, Edition.Deployed version, Instant now) {
         return Sql.ask(
                         connection,
@@ -86,7 +86,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
                 .isEmpty();
     }
 
-    /** Ids of those whose cases are to be migrated by now, or were. */
+    /** Returns the ids of releases whose migration time has arrived, including those already migrated. */
     static List<String> migrating(Connection connection, Instant now) {
         return Sql.ask(
                 connection,
@@ -96,7 +96,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
                 now);
     }
 
-    /** Whoever approved it, as far as a record names them. */
+    /** Returns the approver, with only the attributes that a record needs. */
     Actor approver(String id) {
         return Sql.ask(
                         connection,
@@ -138,7 +138,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
         Sql.change(connection, "update CH_ENACTMENT set VERSION_ = ? where ID_ = ?", version, id);
     }
 
-    /** Takes it to a state, which it never has twice. */
+    /** Moves a release to a state. It enters each state at most once. */
     void step(String id, State state, Actor by, Instant at, String reason, String record) {
         Sql.change(
                 connection,
@@ -157,7 +157,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
         }
     }
 
-    /** The oldest first. */
+    /** Returns the matching releases, oldest first. */
     private List<Kept> ask(String condition, Object... values) {
         return Sql.ask(
                 connection, "select * from CH_ENACTMENT where " + condition + " order by PLACE_", this::kept, values);
@@ -179,7 +179,7 @@ record EnactmentTable(Connection connection, Ledger ledger) {
         return new Kept(enactment, Sql.instant(row, "DUE_AT_"), Sql.instant(row, "MIGRATE_AT_"));
     }
 
-    /** No state follows one that is declared after it. */
+    /** Returns the steps in order, relying on states being declared in chronological order. */
     private List<Step> steps(String id) {
         return Sql.ask(
                         connection,

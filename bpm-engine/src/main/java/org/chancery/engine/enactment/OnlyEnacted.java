@@ -9,15 +9,15 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.deploy.Deployer;
 import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
 
-/** Stands before every deployment, by whichever way it came: a person's is refused unless an enactment makes it. */
+/** Rejects a user's deployment, from any entry point, unless it is part of a release. */
 public final class OnlyEnacted implements Deployer {
 
-    /** Code of the refusal. */
+    /** The code of the rejection. */
     public static final String REFUSAL = "enactment.two-persons";
 
     private static final ThreadLocal<Boolean> ENACTING = ThreadLocal.withInitial(() -> false);
 
-    /** Whether it stands before this engine. */
+    /** Returns whether the guard is installed in this engine. */
     public static boolean guards(ProcessEngine engine) {
         return ((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration())
                 .getCustomPreDeployers().stream().anyMatch(OnlyEnacted.class::isInstance);

@@ -24,18 +24,18 @@ import org.chancery.engine.model.Lineage;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 
-/** Which version of a process was in force when, and the records that prove it. */
+/** Determines when each version of a process was active, and the records that prove it. */
 record Periods(Ledger ledger, DeployedModels models, DeploymentLeaves leaves) {
 
-    /** @param next when the version after it was deployed */
+    /** @param next when the next version was deployed */
     record Found(Period period, Instant deployed, Optional<Instant> next) {}
 
-    /** The newest first. */
+    /** Returns the periods, newest first. */
     List<Period> of(EnactmentTable table, String service) {
         return all(table, service).stream().map(Found::period).toList();
     }
 
-    /** @throws EngineException.NotCurrent in the seconds in which a version is due and not deployed yet */
+    /** @throws EngineException.NotCurrent during the seconds in which a version is due but not yet deployed */
     Optional<Found> at(EnactmentTable table, String service, Instant at) {
         if (table.of(service, State.APPROVED).stream()
                 .anyMatch(kept -> !kept.due().orElseThrow().isAfter(at))) {
@@ -47,7 +47,7 @@ record Periods(Ledger ledger, DeployedModels models, DeploymentLeaves leaves) {
     }
 
     private List<Found> all(EnactmentTable table, String service) {
-        Map<String, Kept> enacted = new HashMap<>(); // by deployment: a called process comes with its service
+        Map<String, Kept> enacted = new HashMap<>(); // keyed by deployment, because a called process is deployed with its service
         table.in(State.IN_FORCE)
                 .forEach(kept -> kept.enactment()
                         .version()
@@ -74,7 +74,7 @@ record Periods(Ledger ledger, DeployedModels models, DeploymentLeaves leaves) {
                 enactment.step(State.APPROVED).flatMap(Step::leaf));
     }
 
-    /** Not within a transaction: a receipt may wait for its checkpoint. */
+    /** Builds the proof. Must be called outside a transaction, because a receipt may wait for its checkpoint. */
     Proof prove(Found found) {
         Edition.Deployed version = found.period().version();
         SortedMap<String, String> hashes = new TreeMap<>(models.files(version).texts());

@@ -10,8 +10,8 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.Lineage;
 
 /**
- * The services that come with this release. Each content is deployed once in a ledger's life, and never in place of a
- * version that the office has deployed or approved: that one stays, and the new files wait for an analyst.
+ * Deploys the services bundled with the product. Each content is deployed once per ledger, and never replaces a version
+ * that the office has deployed or approved; the new files then wait for an analyst.
  */
 record ShippedServices(List<ServiceBundle> services, DeployedModels models, Lineage lineage, Attempts attempts) {
 

@@ -20,7 +20,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 import org.chancery.ledger.Ledger;
 
-/** What the records of an enactment tell anybody. */
+/** Builds and reads the public content of release records. */
 final class Told {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,7 +45,7 @@ final class Told {
         return told;
     }
 
-    /** As {@link ModelFiles#hash()} names the other files. */
+    /** Hashes the scenario files in the way that {@link ModelFiles#hash()} hashes the others. */
     private static String scenarios(ModelFiles files) {
         return ModelFiles.hash(files.ending(ModelFiles.SCENARIO).entrySet().stream()
                 .map(file -> ModelFiles.hash(file.getValue()) + "  " + file.getKey() + "\n")
@@ -67,19 +67,19 @@ final class Told {
         return told;
     }
 
-    /** @param files their hash */
+    /** @param files the hash of the files */
     static Map<String, Object> inForce(String files, Instant due) {
         return Map.of("files", files, "effective", due.toString());
     }
 
-    /** Whether the ledger itself, and not only a row, says that these files were approved for this moment. */
+    /** Returns whether the ledger, not just a row, shows that these files were approved for this time. */
     static boolean isApproved(Ledger ledger, Enactment enactment, ModelFiles files, Instant due) {
         return of(ledger, enactment, State.APPROVED)
                 .anyMatch(told -> told.path("files").asText().equals(files.hash())
                         && told.path("effective").asText().equals(due.toString()));
     }
 
-    /** The same of a migration at this moment, by the enactment's mapping. */
+    /** Returns whether the ledger shows that a migration was approved for this time and mapping. */
     static boolean isApproved(Ledger ledger, Enactment enactment, Instant migration) {
         JsonNode renamed = JSON.valueToTree(enactment.terms().renamed());
         return of(ledger, enactment, State.APPROVED)

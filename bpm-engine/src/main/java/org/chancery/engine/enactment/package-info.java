@@ -1,2 +1,2 @@
-/** Putting a draft in force by two persons, on a date; and keeping every other way shut (ADR 0046). */
+/** Releases drafts with two-person approval on an effective date, and blocks other deployments (ADR 0046). */
 package org.chancery.engine.enactment;

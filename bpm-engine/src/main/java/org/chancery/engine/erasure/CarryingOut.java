@@ -15,22 +15,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out confirmed erasures of one kind: first the keys are destroyed, then a record tells so. Each step may be done
- * again, so whoever fails in between, or is killed, begins from the decision, which is kept.
+ * Executes confirmed erasures of one kind: destroys the keys, then records that. Each step is idempotent, so after a
+ * failure or crash it restarts from the stored decision.
  */
 public abstract class CarryingOut<E extends Course> {
 
     private static final Logger LOG = LoggerFactory.getLogger(CarryingOut.class);
 
-    /** Confirmed and not carried out, or not yet on every voter. */
+    /** Returns the erasures that are confirmed but not executed, or not yet purged on every voter. */
     protected abstract List<E> unfinished();
 
     protected abstract Optional<E> byId(String id);
 
-    /** Destroys its keys and records that, unless it {@linkplain #isTold is told}. */
+    /** Destroys the erasure's keys and records that, unless it is {@linkplain #isTold already recorded}. */
     protected abstract void carryOut(E erasure);
 
-    /** Carries it out as far as possible now; what is left is tried again later. */
+    /** Executes as much of an erasure as is possible now. The rest is retried later. */
     public final synchronized void attempt(String id) {
         try {
             byId(id).filter(one -> !isDone(one)).ifPresent(this::carryOut);
@@ -40,8 +40,7 @@ public abstract class CarryingOut<E extends Course> {
     }
 
     /**
-     * Goes on with what is not done: after a restart, after a quorum was away, and once a voter is back that had not
-     * destroyed its copy.
+     * Resumes unfinished erasures after a restart, a loss of quorum or the return of a voter that still has its copy.
      */
     public final void resume(Ledger ledger) {
         unfinished().stream()
@@ -50,17 +49,17 @@ public abstract class CarryingOut<E extends Course> {
                 .forEach(this::attempt);
     }
 
-    /** It is told once only, unless a voter has destroyed its copy since. */
+    /** An erasure is recorded again only if another voter has since destroyed its copy. */
     protected static boolean isTold(Course erasure, PersonKeys.Purge purge) {
         return erasure.state() == State.ERASED && erasure.pending().equals(purge.pending());
     }
 
-    /** Somebody else may have done it by now: an applicant's erasures are carried out together. */
+    /** It may already be complete, because an applicant's erasures are executed together. */
     private static boolean isDone(Course erasure) {
         return erasure.state() == State.ERASED && erasure.pending().isEmpty();
     }
 
-    /** A voter that is away is not asked again before it is back. */
+    /** An unreachable voter is not retried until it is back. */
     private static boolean worthwhile(Course erasure, Ledger ledger) {
         if (erasure.state() == State.CONFIRMED) {
             return true;

@@ -16,11 +16,11 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * Carries out the erasures of persons in cases.
+ * Executes the erasure of persons in cases.
  *
- * <p>An applicant's key seals what all their cases say of them. So each of these gets an erasure of its own, with its own
- * id and records, so that no record names two cases. That hides the link from nobody who looks at the moment: these
- * records stand next to each other, without an actor, with the same ground, voters and times. ADR 0006 says so.
+ * <p>An applicant's key encrypts their data in all their cases. Each case therefore gets its own erasure id and
+ * records, so that no record refers to two cases. Timing can still link them: the records are adjacent, have no actor,
+ * and share the legal basis, voters and times. See ADR 0006.
  */
 public final class CaseErasing extends CarryingOut<Erasure> {
 
@@ -48,7 +48,7 @@ public final class CaseErasing extends CarryingOut<Erasure> {
     protected void carryOut(Erasure erasure) {
         reachOtherCases(erasure);
         PersonKeys.Purge purge = keys.eraseAll(erasure.keys());
-        reachOtherCases(erasure); // one may have been filed before the key was gone
+        reachOtherCases(erasure); // a case may have been submitted before the key was destroyed
         Set<String> erased = erasure.keys();
         List<Erasure> same = transactions.run(connection -> new ErasureTable(connection).decidedOf(erasure.person()));
         same.stream().filter(one -> erased.containsAll(one.keys())).forEach(one -> tell(one, purge));
@@ -70,7 +70,7 @@ public final class CaseErasing extends CarryingOut<Erasure> {
         });
     }
 
-    /** Every other case of an applicant gets an erasure of its own, decided by the same persons on the same ground. */
+    /** Creates an erasure in each of the applicant's other cases, with the same users and legal basis. */
     private void reachOtherCases(Erasure erasure) {
         List<CaseFile> others = transactions.run(connection -> new CaseTable(connection)
                 .ofApplicant(erasure.person()).stream()

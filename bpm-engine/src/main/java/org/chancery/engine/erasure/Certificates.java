@@ -10,7 +10,7 @@ import org.chancery.engine.casefile.CaseLeaves;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.Receipt;
 
-/** Finds the newest record that tells of an erasure as carried out. */
+/** Finds the latest record of an erasure's execution. */
 public final class Certificates {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -21,7 +21,7 @@ public final class Certificates {
         this.ledger = ledger;
     }
 
-    /** @throws EngineException.NotFound if no record tells so yet */
+    /** @throws EngineException.NotFound if there is no such record yet */
     long leaf(Connection connection, Erasure erasure) {
         return new CaseLeaves(connection)
                 .of(erasure.caseNumber()).reversed().stream()

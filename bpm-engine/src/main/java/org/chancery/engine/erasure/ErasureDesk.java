@@ -29,7 +29,9 @@ import org.chancery.engine.papers.SealedPapers;
 import org.chancery.ledger.PersonKeys;
 import org.chancery.ledger.Receipt;
 
-/** The face of erasures: each call checks who may decide, and keeps the decision with its record in one transaction. */
+/**
+ * Implements the erasure service. Each call authorises the actor and stores the decision with its record atomically.
+ */
 public final class ErasureDesk implements Erasures {
 
     private final Transactions transactions;
@@ -133,7 +135,10 @@ public final class ErasureDesk implements Erasures {
                 }));
     }
 
-    /** Which kinds of holds the request sets aside; the applicant's own none, it waits for them, an officer's too. */
+    /**
+     * Returns the kinds of hold that a request overrides. A request for one's own erasure overrides none, even for an
+     * officer.
+     */
     private Set<HoldKind> setAside(
             Actor actor, Connection connection, CaseFile file, String person, Ground ground, boolean despiteHolds) {
         List<CaseFile> concerned = Holds.concerned(new CaseTable(connection), file, person);
@@ -224,12 +229,12 @@ public final class ErasureDesk implements Erasures {
         return Acting.as(actor, act);
     }
 
-    /** @throws AlreadyDone if it was decided on */
+    /** @throws AlreadyDone if it was already decided */
     private static Erasure waiting(Connection connection, String id) {
         ErasureTable erasures = new ErasureTable(connection);
         Erasure found = erasures.byId(id).orElseThrow(() -> new NotFound("erasure", id));
         erasures.lock(found.caseNumber());
-        erasures.lockDecision(id); // a case that the person is filing right now is seen once it is filed
+        erasures.lockDecision(id); // waits for a concurrent application by the person, so that its case is seen
         return TwoOfficers.waiting(erasures.byId(id).orElseThrow(() -> new NotFound("erasure", id)));
     }
 

@@ -10,15 +10,15 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * What records tell of an erasure: {@code erasure} (its id), {@code ground}, {@code despite} (holds that were set aside,
- * if any), {@code requestedBy}, {@code confirmedBy}, the {@code role} in which whoever acts does, of a request {@code
- * person} (who is to be erased) and {@code keys} (which go with them as far as is known then), of a decision the {@code
- * keys} that are destroyed (each as this case's records name persons), and of what was carried out {@code
- * purged} and {@code pending} (voters). All of it is public and names nobody.
+ * Records erasure transitions. They contain {@code erasure} (the id), {@code ground} (the legal basis), {@code despite}
+ * (any overridden holds), {@code requestedBy}, {@code confirmedBy} and the actor's {@code role}. A request adds the
+ * {@code person} to erase and the {@code keys} known so far, a confirmation the {@code keys} to destroy, and an
+ * execution the {@code purged} and {@code pending} voters. All of it is public, and people appear only by their
+ * per-case pseudonyms.
  */
 final class ErasureRecord {
 
-    /** Type of the transition that the certificate rests on. */
+    /** Type of the transition that the certificate is based on. */
     static final String ERASED = "erased";
 
     private final CaseTransitions transitions;
@@ -34,7 +34,7 @@ final class ErasureRecord {
                 .naming("keys", keys));
     }
 
-    /** @param by who declines; whoever requested it takes it back in the role in which they did */
+    /** @param by the declining user; a requester withdraws in their original role */
     void declined(Erasure erasure, String by) {
         boolean back = by.equals(erasure.requestedBy());
         transitions.add(

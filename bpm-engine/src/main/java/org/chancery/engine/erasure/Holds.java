@@ -20,8 +20,8 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.model.DeployedFiles;
 
 /**
- * What speaks against an erasure: a case that runs needs its data, and after its end they are kept for as long as the
- * model's extension property {@code retentionDays} says.
+ * Determines the holds that prevent an erasure. A running case needs its data, and an ended case retains it for the
+ * model's {@code retentionDays} extension property.
  */
 final class Holds {
 
@@ -33,7 +33,7 @@ final class Holds {
         this.clock = clock;
     }
 
-    /** The case itself, and if the applicant is to be erased, all of theirs: one key serves them. */
+    /** Returns the case or, if the applicant is being erased, all their cases, since those share one key. */
     static List<CaseFile> concerned(CaseTable cases, CaseFile file, String person) {
         return person.equals(file.applicant()) ? cases.ofApplicant(person) : List.of(file);
     }
@@ -54,7 +54,7 @@ final class Holds {
         return holds;
     }
 
-    /** A ground that the state of the cases contradicts is none. */
+    /** Rejects a legal basis that the state of the cases contradicts. */
     void requireTrue(Ground ground, List<CaseFile> concerned) {
         if (ground != Ground.RETENTION_ENDED) {
             return;
@@ -73,7 +73,7 @@ final class Holds {
         }
     }
 
-    /** What the request set aside; of a case that was filed after it, nothing: nobody weighed that one. */
+    /** Matches the holds that a request overrides. Cases submitted later were not reviewed, so are excluded. */
     static Predicate<Hold> setAside(Erasure erasure, List<CaseFile> concerned) {
         Set<String> weighed = concerned.stream()
                 .filter(file -> !file.startedAt().isAfter(erasure.requestedAt()))
@@ -82,7 +82,7 @@ final class Holds {
         return hold -> erasure.despite().contains(hold.kind()) && weighed.contains(hold.caseNumber());
     }
 
-    /** @throws NotPermitted if anything holds that is not set aside */
+    /** @throws NotPermitted if any hold is not overridden */
     static void requireSetAside(List<Hold> holds, Predicate<Hold> setAside) {
         List<Hold> left = holds.stream().filter(setAside.negate()).toList();
         if (!left.isEmpty()) {

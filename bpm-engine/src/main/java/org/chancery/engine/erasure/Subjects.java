@@ -24,7 +24,7 @@ import org.chancery.engine.casefile.FieldTable.Kept;
 import org.chancery.engine.papers.SealedPapers;
 import org.chancery.ledger.PersonKeys;
 
-/** Whom a case holds personal fields or papers of, and which keys belong to each of them. */
+/** The people whose personal fields or documents a case contains, and the keys that belong to each. */
 final class Subjects {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,7 +45,7 @@ final class Subjects {
         }
     }
 
-    /** @param labels of a field by language tag */
+    /** @param labels returns a field's labels by language tag */
     List<Person> persons(Function<String, Map<String, String>> labels) {
         List<Person> persons = new ArrayList<>();
         byPerson.forEach((person, kept) -> persons.add(new Person(
@@ -69,7 +69,7 @@ final class Subjects {
         return new Field(kept.field(), labels, told, told.isPresent() ? Field.State.SHOWN : Field.State.HIDDEN);
     }
 
-    /** What tells an entry from others, without numbers as long as those of telephones and identity documents. */
+    /** Returns the values that distinguish an entry, without numbers as long as telephone or identity numbers. */
     private static Optional<String> telling(String entry) {
         try {
             if (!(JSON.readTree(entry) instanceof ObjectNode members)) {
@@ -84,11 +84,11 @@ final class Subjects {
             members.remove(withheld);
             return members.isEmpty() ? Optional.empty() : Optional.of(JSON.writeValueAsString(members));
         } catch (JsonProcessingException e) {
-            return Optional.empty(); // whatever it is, it need not be shown
+            return Optional.empty(); // hide values that cannot be parsed
         }
     }
 
-    /** @throws NotFound if the case holds nothing of this person */
+    /** @throws NotFound if the case has no data about this person */
     void require(String person) {
         if (!byPerson.containsKey(person)) {
             throw new NotFound("person", person);
@@ -100,8 +100,8 @@ final class Subjects {
     }
 
     /**
-     * The person's key and, if they stand in a list, those of its emptied places: one of these may have been theirs
-     * before a number was corrected, and nobody's present data stand there.
+     * Returns the person's key and, if they are in a list, the keys of its emptied slots. One may have been theirs
+     * before an identifier was corrected, and none protects current data.
      */
     Set<String> keys(String person) {
         Set<String> lists = byPerson.getOrDefault(person, List.of()).stream()

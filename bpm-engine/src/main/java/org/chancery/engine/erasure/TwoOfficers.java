@@ -7,7 +7,7 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.Erasures.Course;
 import org.chancery.engine.Erasures.State;
 
-/** Who decides on an erasure, whatever it erases: a data officer who did not request it, once. */
+/** Enforces that an erasure of any kind is decided once, by a data officer who did not request it. */
 public final class TwoOfficers {
 
     private TwoOfficers() {}
@@ -24,7 +24,7 @@ public final class TwoOfficers {
         }
     }
 
-    /** @throws AlreadyDone if it was decided on */
+    /** @throws AlreadyDone if it was already decided */
     public static <E extends Course> E waiting(E erasure) {
         if (erasure.state() != State.REQUESTED) {
             throw new AlreadyDone("erasure.decided-already", Map.of("by", erasure.decidedBy()));

@@ -1,2 +1,2 @@
-/** Erasure of persons: who may decide on it, what speaks against it, how it is carried out. See ADR 0006. */
+/** Erasure of personal data: authorisation, holds and execution. See ADR 0006. */
 package org.chancery.engine.erasure;

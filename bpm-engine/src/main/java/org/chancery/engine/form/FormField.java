@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * One field of a form that holds a value.
+ * A form field that holds a value.
  *
- * @param key name of its value
- * @param kind what the value may be
- * @param label label as the schema has it; bundles may translate it
- * @param personal whether its value is personal and therefore never becomes a process variable
- * @param subject whom a personal value is about, as the form names them within its case: {@link #APPLICANT}, {@link
- *     #EACH}, or a name such as {@code legalRep}
+ * @param key the name of its value
+ * @param kind the value type
+ * @param label the label in the schema; bundles may translate it
+ * @param personal whether the value is personal data, which never becomes a process variable
+ * @param subject the data subject of a personal value within the case: {@link #APPLICANT}, {@link #EACH} or a name such
+ *     as {@code legalRep}
  * @param readOnly shown, never written
- * @param title whether its value is the case's title
- * @param result whether its value is what a department decided, for everybody who works on the case
- * @param check name of the check its value must pass
- * @param options values a choice may have; empty if the schema leaves them open
- * @param limits bounds the schema sets
- * @param items fields of each entry, for a list
+ * @param title whether the value is the case title
+ * @param result whether the value is a department's decision, visible to everyone working on the case
+ * @param check name of the validator that the value must pass
+ * @param options the allowed values of a choice; empty if the schema does not restrict them
+ * @param limits the schema's constraints
+ * @param items for a list, the fields of each entry
  */
 public record FormField(
         String key,
@@ -38,19 +38,19 @@ public record FormField(
         Limits limits,
         List<FormField> items) {
 
-    /** The subject of a field that names none: whoever the case belongs to. */
+    /** The default subject: the case's applicant. */
     public static final String APPLICANT = "applicant";
 
-    /** The subject of a list of which each entry is about a person of its own. */
+    /** The subject of a list in which each entry is about a different person. */
     public static final String EACH = "each";
 
-    /** The subject of a clerk's free text: it has a key, and is nobody. */
+    /** The subject of a clerk's free text. It has its own key but is not a person. */
     public static final String NOTES = "notes";
 
-    /** Names of checks that only the number of one person, or of one organisation, passes. */
+    /** Names of the validators for numbers that uniquely identify a person or organisation. */
     private static final Set<String> IDENTIFIERS = Set.of("citizen-id", "credit-code");
 
-    /** What a field's value may be. */
+    /** The type of a field's value. */
     public enum Kind {
         TEXT,
         NUMBER,
@@ -58,7 +58,7 @@ public record FormField(
         CHOICE,
         /** A calendar date, ISO 8601. */
         DATE,
-        /** A time of day or a moment, as form-js writes it. */
+        /** A time of day or a timestamp, in form-js format. */
         TIME,
         /** Several choices. */
         CHOICES,
@@ -66,15 +66,15 @@ public record FormField(
         LIST
     }
 
-    /** That a choice of the same form was made, e.g. {@code decision=refuse}. */
+    /** A condition on a choice in the same form, e.g. {@code decision=refuse}. */
     public record Chosen(String key, String option) {}
 
     /**
-     * Bounds of a value; lengths in UTF-16 units, as form-js counts.
+     * Constraints on a value. Lengths are in UTF-16 code units, as in form-js.
      *
-     * @param required whether there must be one, whatever else was entered
-     * @param requiredIf what makes it one that there must be
-     * @param decimals most digits behind the point of a number
+     * @param required whether a value is always required
+     * @param requiredIf the choice that makes a value required
+     * @param decimals the maximum number of decimal places
      */
     public record Limits(
             boolean required,
@@ -86,7 +86,7 @@ public record FormField(
             Optional<BigDecimal> max,
             OptionalInt decimals) {}
 
-    /** A public text that work has found, and no form takes in. */
+    /** Creates a read-only public text field for a handler's result that is in no form. */
     public static FormField result(String key) {
         Limits none = new Limits(
                 false,
@@ -106,17 +106,17 @@ public record FormField(
         items = List.copyOf(items);
     }
 
-    /** Whether each entry of this list is about a person of its own. */
+    /** Returns whether each entry in this list is about a different person. */
     public boolean isOfPersons() {
         return personal && subject.equals(EACH);
     }
 
-    /** Whether its value tells one person, or one organisation, from all others: GB 11643, GB 32100. */
+    /** Returns whether the value uniquely identifies a person or organisation (GB 11643, GB 32100). */
     public boolean identifies() {
         return check.filter(IDENTIFIERS::contains).isPresent();
     }
 
-    /** Whether a form takes in a personal value by it. */
+    /** Returns whether the field accepts personal data as input. */
     public boolean takesPersonal() {
         return personal && !readOnly;
     }

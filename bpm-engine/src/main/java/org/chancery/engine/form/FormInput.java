@@ -17,27 +17,27 @@ import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.FieldCheck;
 
 /**
- * Checks what was entered against a form and gives back typed values. All problems are told at once, in form order.
+ * Validates input against a form and returns typed values. All problems are reported at once, in form order.
  *
- * <p>A value that is empty is treated as not given, a list of persons aside: given and empty, it says that nobody is in
- * it any more, while one that is not given leaves everybody in it. Values come back as text, {@code Long}, {@code Double} or
- * {@code Boolean}; lists as JSON text.
+ * <p>An empty value is treated as absent, except for a list of persons: an empty list removes all entries, while an
+ * absent one leaves them unchanged. Values are returned as strings, {@code Long}, {@code Double} or {@code Boolean},
+ * and lists as JSON strings.
  */
 public final class FormInput {
 
-    /** Longest text in UTF-16 units, since a process variable has a column of that size. */
+    /** Maximum text length in UTF-16 code units, which is the column size of a process variable. */
     public static final int MAX_TEXT = 4_000;
 
-    /** Longest list as JSON, when it is kept as a personal field; a public one is a variable: {@link #MAX_TEXT}. */
+    /** Maximum JSON length of a personal list. A public list is a variable, limited to {@link #MAX_TEXT}. */
     public static final int MAX_LIST = 16_000;
 
-    /** Most entries of a list of which each is about a person of its own, since each gets a key. */
+    /** Maximum number of entries in a list of persons, since each needs a key. */
     public static final int MAX_PERSONS = 100;
 
-    /** The value of a personal field that was emptied: what the case holds of it is to go. */
+    /** The value of a cleared personal field, whose stored value is to be removed. */
     public static final String EMPTIED = "";
 
-    /** Most unknown fields that are named; of the rest it is told how many they are. */
+    /** Maximum number of unknown fields reported by name. The rest are counted. */
     private static final int MAX_UNKNOWN = 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -49,8 +49,8 @@ public final class FormInput {
     }
 
     /**
-     * @return field key to typed value, in form order; of fields that were left empty only the
-     *     personal ones, see {@link #EMPTIED}
+     * @return typed values by field key, in form order; empty fields are included only if personal, see
+     *     {@link #EMPTIED}
      * @throws InvalidInput with every problem
      */
     public Map<String, Object> check(FormSchema form, Map<String, ?> entered) {
@@ -62,7 +62,7 @@ public final class FormInput {
         return values;
     }
 
-    /** A kept value as form-js expects it: lists are objects there, and text here, as is all that is sealed. */
+    /** Converts a stored value to the type that form-js expects. Lists and encrypted values are stored as text. */
     public static Object shown(FormField field, Object kept) {
         if (field.kind() == FormField.Kind.BOOLEAN && kept instanceof String text) {
             return Boolean.valueOf(text);
@@ -86,7 +86,7 @@ public final class FormInput {
             boolean given = left.containsKey(field.key());
             Object raw = left.remove(field.key());
             if (field.readOnly()) {
-                continue; // a screen sends back what it showed; it is neither an error nor a change
+                continue; // the UI sends read-only values back; this is neither an error nor a change
             }
             String name = prefix + field.key();
             boolean required = isRequired(field, entered);
@@ -113,7 +113,7 @@ public final class FormInput {
                         prefix + abbreviated(key), "field.unknown-more", Map.of("more", keys.size() - MAX_UNKNOWN))));
     }
 
-    /** What was given and left empty takes back what the case holds; what was not given leaves it as it is. */
+    /** Returns the value that clears a field submitted as empty. An absent field stays unchanged. */
     private static Optional<Object> emptied(FormField field, Object raw) {
         if (!field.isOfPersons()) {
             return Optional.of(EMPTIED);
@@ -172,7 +172,7 @@ public final class FormInput {
 
     private Optional<Object> checked(String checkName, String name, String text, List<Problem> problems) {
         FieldCheck check = checks.get(checkName);
-        if (check == null) { // the model came from a node that had it; what nobody checked is not let in
+        if (check == null) { // the model was deployed on a node that had this validator; never accept unvalidated input
             return refuse(problems, new Problem(name, "field.check-missing", Map.of("check", checkName)));
         }
         String kept = check.kept(text);
@@ -277,7 +277,7 @@ public final class FormInput {
         }
     }
 
-    /** PostgreSQL cannot store the character 0, and half a surrogate pair has no UTF-8 form. */
+    /** PostgreSQL cannot store the NUL character, and a lone surrogate has no UTF-8 encoding. */
     private static boolean isStorable(String text) {
         return text.codePoints()
                 .noneMatch(c -> c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE));

@@ -21,19 +21,19 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.StreamSupport;
 
 /**
- * A form-js schema as far as the engine is concerned: its key and the fields that hold values, in form order.
+ * The parts of a form-js schema that the engine uses: its key and its value fields, in form order.
  *
- * @param id the form's key
+ * @param id the form key
  */
 public record FormSchema(String id, List<FormField> fields) {
 
-    /** Variables that a case is filed with and that nobody may set afterwards. */
+    /** Variables that are set when a case is submitted and cannot be changed afterwards. */
     public static final Set<String> RESERVED = Set.of("applicant", "caseNumber", "organisation");
 
-    /** Leaves room for an entry's place behind the list's key. */
+    /** Leaves room for an entry index after the list key. */
     private static final int LONGEST_LIST_OF_PERSONS = 56;
 
-    /** Levels of braces and brackets; screens read forms with limits of their own, which are higher. */
+    /** Maximum JSON nesting depth. The UI parses forms with its own, higher limits. */
     private static final int DEEPEST = 100;
 
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
@@ -50,20 +50,20 @@ public record FormSchema(String id, List<FormField> fields) {
         fields = List.copyOf(fields);
     }
 
-    /** Why a schema cannot be used. */
+    /** Thrown if a schema cannot be used. */
     public static final class Malformed extends Exception {
 
         private final String code;
         private final String name;
 
-        /** @param name the key, path or type that is at fault; empty text if it is the form as a whole */
+        /** @param name the offending key, path or type; empty for the whole form */
         private Malformed(String code, String name) {
             super(code + " '" + name + "'");
             this.code = code;
             this.name = name;
         }
 
-        /** Of its text in the message bundles. */
+        /** Returns the message bundle key. */
         public String code() {
             return code;
         }
@@ -77,7 +77,7 @@ public record FormSchema(String id, List<FormField> fields) {
         return fields.stream().filter(field -> field.key().equals(key)).findFirst();
     }
 
-    /** The case's title, if this form takes it in. */
+    /** Returns the case title, if this form sets it. */
     public Optional<String> title(Map<String, Object> values) {
         return fields.stream()
                 .filter(field -> field.title() && !field.readOnly())
@@ -114,7 +114,7 @@ public record FormSchema(String id, List<FormField> fields) {
         return new FormSchema(id, fields);
     }
 
-    /** What makes a field a required one is a choice that this form offers, beside the field. */
+    /** Checks that each requiredIf condition refers to an option of a sibling choice field. */
     private static void requireChoices(List<FormField> fields) throws Malformed {
         for (FormField field : fields) {
             Optional<FormField.Chosen> condition = field.limits().requiredIf();
@@ -162,7 +162,7 @@ public record FormSchema(String id, List<FormField> fields) {
             throw new Malformed("form.key", key);
         }
         JsonNode properties = component.path("properties");
-        String privacy = properties.path("privacy").asText("personal"); // a forgotten mark must not cost privacy
+        String privacy = properties.path("privacy").asText("personal"); // default to personal, so that an omission cannot expose data
         if (!privacy.equals("personal") && !privacy.equals("public")) {
             throw new Malformed("form.privacy-value", key);
         }
@@ -203,7 +203,7 @@ public record FormSchema(String id, List<FormField> fields) {
         }
     }
 
-    /** Whom the value is about. Within a list it is the list that says so. */
+    /** Returns the field's data subject. Inside a list, the list determines it. */
     private static String subject(
             String key, FormField.Kind kind, String privacy, JsonNode properties, List<FormField> items)
             throws Malformed {

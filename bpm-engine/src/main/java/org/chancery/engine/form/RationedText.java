@@ -3,8 +3,8 @@ package org.chancery.engine.form;
 import java.util.regex.Pattern;
 
 /**
- * A text that a pattern may read only so often. One that backtracks could read for years, and heeds no interrupt. Readings
- * are counted, not seconds, so each node comes to the same answer.
+ * Limits the number of characters that a regular expression may read. Catastrophic backtracking could otherwise run for
+ * years and ignores interrupts. Counting reads instead of time gives every node the same result.
  */
 final class RationedText implements CharSequence {
 
@@ -19,10 +19,10 @@ final class RationedText implements CharSequence {
 
     private RationedText(String text) {
         this.text = text;
-        left = LEAST_READINGS + 2L * text.length() * text.length(); // to its end and back, from each letter
+        left = LEAST_READINGS + 2L * text.length() * text.length(); // enough to scan to the end and back from each character
     }
 
-    /** @return false also if the pattern comes to no end */
+    /** @return false if there is no match or the budget is exhausted */
     static boolean has(String text, Pattern pattern) {
         try {
             return pattern.matcher(new RationedText(text)).find();

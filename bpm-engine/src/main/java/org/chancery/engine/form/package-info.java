@@ -1,41 +1,40 @@
 /**
- * Forms: form-js schemas as the engine reads them, and the check of what was entered.
+ * Parses form-js schemas and validates form input.
  *
- * <h2>Rules for those who write forms</h2>
+ * <h2>Rules for form authors</h2>
  *
  * <ul>
- *   <li>Field types: {@code textfield textarea number checkbox radio select checklist taglist datetime dynamiclist};
- *       {@code group} and static components ({@code text html separator spacer image button}) hold no value of their
- *       own.
- *   <li>{@code validate}: {@code required minLength maxLength pattern min max}, and {@code decimalDigits}; a required
- *       checkbox has to be ticked. A text has at most 4,000 characters even where the form names no length; a list has,
- *       as JSON, at most 16,000 if it is personal and 4,000 if it is public.
- *   <li>{@code properties.privacy}: {@code personal} or {@code public}; without it a field of any type is personal.
- *       Personal values are kept encrypted under the key of the person they are about and never become process
- *       variables, so conditions and decisions cannot read them; public ones become typed variables named like the
- *       field. A public list has public fields only. All forms of a deployment that take a field in agree on this.
- *   <li>{@code properties.subject}: whom a personal value is about, so that one person can be erased while the others
- *       stay readable. A name of the analyst's choice, the same in all forms of a service ({@code legalRep}): all
- *       fields of a case with this name share a key. {@code each}, of a {@code dynamiclist} only: every entry is about
- *       a person of its own, at most 100 entries; an entry that a later form's
- *       list leaves out is removed from the case, and all of them by an empty list; a form that does not send the list
- *       at all changes nothing. Who is entered again is told from who is new by a field with the check
- *       {@code citizen-id} or {@code credit-code}, so each list should have one. Without it, or {@code applicant}: the applicant's own key, the same
- *       in all their cases. Fields inside a list have no subject of their own. Records name the entries of a list of
- *       persons, and so tell how many there are. Free text of a clerk needs a subject as well ({@code notes}), since
- *       whom it will name is not known.
- *   <li>{@code properties.check}: name of a check the node was started with, e.g. {@code citizen-id}, of a text field; it
- *       is also applied to a field inside a dynamic list. What is kept is written as the check writes it. A check that
- *       the node does not offer refuses the form, and whatever is entered under it.
- *   <li>{@code properties.requiredIf}: {@code KEY=OPTION} of a choice of the same form; where that is chosen, the field
- *       must be filled in (the ground of a refusal).
- *   <li>{@code properties.title: "true"}: this public field's value is the case's title (a company's name); a later
- *       form that takes it in anew gives the case its new title.
- *   <li>{@code readonly: true} or {@code disabled: true}: shown, never written. A task form shows a value of the case
- *       under the same key; what a task form does not name, its clerk does not see.
- *   <li>Values: text for text, select, radio and dates (ISO 8601 {@code yyyy-MM-dd}); number for number; boolean for
- *       checkbox; lists are kept as JSON text.
- *   <li>{@code conditional.hide} is a matter of screens: a field that may be hidden must not be required.
+ *   <li>Field types: {@code textfield textarea number checkbox radio select checklist taglist datetime dynamiclist}.
+ *       {@code group} and static components ({@code text html separator spacer image button}) hold no value.
+ *   <li>{@code validate}: {@code required minLength maxLength pattern min max}, and {@code decimalDigits}. A required
+ *       checkbox must be ticked. Text is limited to 4,000 characters even if the form sets no length. A list's JSON is
+ *       limited to 16,000 characters if it is personal and 4,000 if it is public.
+ *   <li>{@code properties.privacy}: {@code personal} (the default for every type) or {@code public}. Personal values
+ *       are encrypted with their subject's key and never become process variables, so conditions and decisions cannot
+ *       read them. Public values become typed variables named after the field. A public list may contain only public
+ *       fields. All forms in a deployment that accept a field must agree on its privacy.
+ *   <li>{@code properties.subject}: the data subject of a personal value, so that one person can be erased while others
+ *       stay readable. The default, {@code applicant}, uses the applicant's key, which all their cases share. Any other
+ *       name, such as {@code legalRep}, must be the same in all forms of a service; a case's fields with that name
+ *       share a key. A clerk's free text also needs a subject ({@code notes}), because it could mention anyone. Fields
+ *       inside a list have no subject of their own.
+ *   <li>The subject {@code each} is only for a {@code dynamiclist}: each of up to 100 entries is about a different
+ *       person. An entry omitted from a later form's list is removed from the case, an empty list removes all, and
+ *       omitting the list changes nothing. Resubmitted people are recognised by a field with the check
+ *       {@code citizen-id} or {@code credit-code}, so every such list should have one. Records contain the entry names
+ *       and therefore reveal how many there are.
+ *   <li>{@code properties.check}: for a text field, including one in a dynamic list, the name of a validator configured
+ *       on the node, e.g. {@code citizen-id}. The value is stored as the validator normalises it. If the node lacks the
+ *       validator, the form and any input for that field are rejected.
+ *   <li>{@code properties.requiredIf}: {@code KEY=OPTION} of a choice in the same form. The field is required if that
+ *       option is selected, e.g. the reason for a rejection.
+ *   <li>{@code properties.title: "true"}: this public field's value is the case title, e.g. a company name. A later
+ *       form that accepts the field updates the title.
+ *   <li>{@code readonly: true} or {@code disabled: true}: shown, never written. A task form shows the case's value with
+ *       the same key; clerks cannot see values that their task form omits.
+ *   <li>Values: a string for text, select, radio and dates (ISO 8601 {@code yyyy-MM-dd}), a number for number and a
+ *       boolean for checkbox. Lists are stored as JSON text.
+ *   <li>{@code conditional.hide} affects only the UI, so a field that can be hidden must not be required.
  * </ul>
  */
 package org.chancery.engine.form;

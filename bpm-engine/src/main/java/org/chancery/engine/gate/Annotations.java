@@ -7,12 +7,12 @@ import java.util.Optional;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 
-/** Reaches the gated transaction of the running engine command. */
+/** Provides access to the gated transaction of the current engine command. */
 public final class Annotations {
 
     private Annotations() {}
 
-    /** The transaction of the command that runs on this thread; empty if its database is not gated. */
+    /** Returns the transaction of the command on this thread; empty if its database is not gated. */
     public static Optional<GateTransaction> current() {
         CommandContext context = Context.getCommandContext();
         if (context == null) {

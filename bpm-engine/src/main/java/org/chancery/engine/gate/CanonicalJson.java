@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.erdtman.jcs.NumberToJSON;
 
-/** Writes canonical JSON (RFC 8785) of maps, collections, texts, numbers, booleans and {@code null}. */
+/** Writes maps, collections, strings, numbers, booleans and {@code null} as canonical JSON (RFC 8785). */
 final class CanonicalJson {
 
-    /** Integers beyond this are not exact in JSON's number type, so they are written as texts. */
+    /** Larger integers are not exact as JSON numbers, so they are written as strings. */
     private static final long MAX_EXACT = (1L << 53) - 1;
 
     private final StringBuilder out = new StringBuilder(1024);
@@ -36,7 +36,7 @@ final class CanonicalJson {
         }
     }
 
-    /** Java compares strings by UTF-16 code units, as RFC 8785 §3.2.3 wants. */
+    /** Java compares strings by UTF-16 code units, as RFC 8785 §3.2.3 requires. */
     private void object(Map<?, ?> map) {
         TreeMap<String, Object> sorted = new TreeMap<>();
         map.forEach((key, member) -> sorted.put(key.toString(), member));

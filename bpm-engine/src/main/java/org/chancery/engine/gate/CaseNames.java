@@ -14,9 +14,9 @@ import org.chancery.engine.image.Schema;
 import org.chancery.engine.image.Table;
 
 /**
- * The names a case goes by: its number, which stays in the private part, and its pseudonym in the public part, which
- * is the number under a random salt of the case. Number and salt stand in a gated row, written at the case's first
- * transition. A process that belongs to no case goes by its root instance's id.
+ * Resolves a case's identifiers: its number, which stays in the private part, and its public pseudonym, which is the
+ * number hashed with a random per-case salt. Number and salt are stored in a gated row at the case's first transition.
+ * A process without a case uses its root instance id as the number.
  */
 public final class CaseNames {
 
@@ -28,7 +28,7 @@ public final class CaseNames {
     private static final int SALT_LENGTH = 16;
     private static final int MAX_CACHED = 10_000;
 
-    /** What one case is called, and the salt under which its record names whatever belongs to it. */
+    /** A case's number and pseudonym, and the salt that pseudonymises everything belonging to it in records. */
     record Name(String number, String pseudonym, byte[] salt) {}
 
     private final Table salts;
@@ -46,7 +46,7 @@ public final class CaseNames {
         hasCases = schema.find("CH_CASE").isPresent();
     }
 
-    /** The case's name; a first use adds its row to the transaction. */
+    /** Returns a case's identifiers. The first call inserts its row in the current transaction. */
     Name of(String root, Connection real, List<RowImage> images) throws SQLException {
         Optional<Name> known = cached(root);
         if (known.isPresent()) {
@@ -68,7 +68,7 @@ public final class CaseNames {
         }
     }
 
-    /** Remembers names once the transaction that used them stands. */
+    /** Caches identifiers once the transaction that used them has committed. */
     void committed(Map<String, Name> names) {
         synchronized (cache) {
             cache.putAll(names);

@@ -8,25 +8,27 @@ import org.chancery.engine.RecordId;
 import org.chancery.engine.hash.Sha256;
 
 /**
- * Commitments to named values, of which any may later be shown without the others: SHA-256 of salt, name, a zero byte
- * and value, in UTF-8. The 16-byte salts are HMAC-SHA-256 of the transition's number, a zero byte and the name under
- * the record's seed, cut to 16 bytes, so that nothing is kept per value, and showing one salt tells nothing of the
- * others. A full hash is kept: 128 bits against two openings need 256 bits.
+ * Computes commitments to named values, each of which can later be disclosed on its own. A commitment is the SHA-256 of
+ * the salt, the name, a zero byte and the value, in UTF-8. It is not truncated, because 128-bit binding security needs
+ * 256 bits.
  *
- * <p>The seed of a record about one case follows from the case's salt, which stands in a gated row; one of several
- * cases or of none keeps a seed in its private part.
+ * <p>A salt is the first 16 bytes of the HMAC-SHA-256 of the transition number, a zero byte and the name, keyed with
+ * the record's seed. Nothing is stored per value, and disclosing one salt reveals nothing about the others. A
+ * single-case record derives its seed from the case's salt, which is in a gated row. Other records store a seed in
+ * their private part.
  */
 final class Commitments {
 
-    /** Bytes of a record's seed and of each salt. */
+    /** Length in bytes of a record's seed and of each salt. */
     static final int SALT_LENGTH = 16;
 
     private Commitments() {}
 
     /**
-     * @param caseSalt of the one case that the record is about; never shown, since all of the case's salts follow
-     * @param record the record's id
-     * @return HMAC-SHA-256 of 'set', a zero byte and the record's id as it stands in the record, under the case's salt, 16 bytes
+     * @param caseSalt the salt of the record's only case; never disclosed, because all the case's salts derive from it
+     * @param record the record id
+     * @return the first 16 bytes of the HMAC-SHA-256 of 'set', a zero byte and the record id in its text form, keyed
+     *     with the case's salt
      */
     static byte[] seed(byte[] caseSalt, UUID record) {
         return Arrays.copyOf(Sha256.hmac(caseSalt, "set\0" + RecordId.text(record)), SALT_LENGTH);

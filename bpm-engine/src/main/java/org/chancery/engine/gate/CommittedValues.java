@@ -20,9 +20,9 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Salt;
 
 /**
- * What a record commits to, with its salts, found again in its private part: withheld facts stand there as they are,
- * variables and commitments to personal fields in the row images. Where rows of several scopes bear one name, the
- * commitment itself tells which value is meant.
+ * Recovers a record's committed values and their salts from its private part. Withheld facts are stored there directly;
+ * variables and personal field commitments are in the row images. If rows in several scopes have the same name, the
+ * commitment identifies the right value.
  */
 public final class CommittedValues {
 
@@ -40,10 +40,10 @@ public final class CommittedValues {
     }
 
     /**
-     * All values of all transitions, in the order of transitions and names.
+     * Returns the values of all transitions, ordered by transition and name.
      *
-     * @param caseSalt of the case that the record is about
-     * @return with salt and value; without, where what is committed to does not stand in the private part
+     * @param caseSalt the salt of the record's case
+     * @return each with its salt and value, unless the value is not in the private part
      */
     public static List<CommittedValue> of(Leaf leaf, PrivatePart part, byte[] caseSalt) {
         try {
@@ -88,7 +88,7 @@ public final class CommittedValues {
         rows.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(value);
     }
 
-    /** As {@link HistoryAnnotator} commits to it. */
+    /** Encodes a variable in the form that {@link HistoryAnnotator} commits to. */
     private static String variable(RowImage detail) {
         Object value = detail.value("TEXT_");
         value = value == null ? detail.value("LONG_") : value;

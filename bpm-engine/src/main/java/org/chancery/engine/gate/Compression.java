@@ -13,17 +13,17 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Zstandard (RFC 8878) with a preset dictionary, as private parts use it. A record is too short to teach a compressor
- * what engine rows look like, so the dictionary says it beforehand. Frames are written without magic number and
- * dictionary id (§3.1.1), which the format version stands for. A dictionary once shipped stays: old records need it. A
- * better one gets a new format version.
+ * Compresses private parts with Zstandard (RFC 8878). It uses a preset dictionary, because a record is too short for
+ * the compressor to learn the structure of engine rows. Frames omit the magic number and dictionary id (§3.1.1), which
+ * the format version implies. A released dictionary must never be removed, since old records need it; a new one
+ * requires a new format version.
  */
 final class Compression {
 
-    /** Format version of what {@link #pack} makes: dictionary 2, ids as {@code IdCode} writes them. */
+    /** The format version written by {@link #pack}: dictionary 2, with delta-encoded ids. */
     static final byte FORMAT = 3;
 
-    /** Sealed it has at most {@link Ledger#MAX_PRIVATE_BYTES}; what unpacks to more than this was not written by us. */
+    /** Encrypted parts are limited to {@link Ledger#MAX_PRIVATE_BYTES}; one that expands beyond this is not ours. */
     private static final long MAX_PLAIN = 256L * 1024 * 1024;
 
     private static final int LEVEL = 9;
@@ -33,7 +33,7 @@ final class Compression {
 
     private Compression() {}
 
-    /** @throws LedgerException.TooLarge if {@link #unpack} would refuse what comes of it */
+    /** @throws LedgerException.TooLarge if {@link #unpack} would reject the result */
     static byte[] pack(byte[] plain) {
         return pack(plain, MAX_PLAIN);
     }

@@ -6,17 +6,17 @@ import java.sql.SQLTransientConnectionException;
 import java.util.Optional;
 import org.chancery.engine.EngineException;
 
-/** Tells a database that does not answer from one that answers with a failure. */
+/** Distinguishes an unreachable database from one that returns an error. */
 public final class DatabaseAway {
 
-    /** SQLSTATE class 08: there is no connection, or it broke. */
+    /** SQLSTATE class 08: the connection is missing or broken. */
     private static final String CONNECTION = "08";
-    /** PostgreSQL, class 57 P: it was shut down, has crashed, or is starting. */
+    /** PostgreSQL SQLSTATE 57P: the server was shut down, has crashed or is starting. */
     private static final String SHUT = "57P";
 
     private DatabaseAway() {}
 
-    /** What to tell the caller if an exception comes from a database that does not answer. */
+    /** Returns the error for the caller if the exception was caused by an unreachable database. */
     public static Optional<EngineException> reason(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof SQLException sql && isAway(sql)) {

@@ -17,8 +17,8 @@ import org.operaton.bpm.engine.impl.history.event.HistoricDecisionEvaluationEven
 import org.operaton.bpm.engine.impl.history.event.HistoricDecisionInstanceEntity;
 
 /**
- * The transitions of one evaluation: each decision with its version, the rule rows hit, its inputs and outputs. Inputs
- * and outputs that are no public facts are committed to, and so are the rows hit if any row of the table asks for such an
+ * Creates the transitions for one evaluation: each decision with its version, matched rules, inputs and outputs.
+ * Non-public inputs and outputs are replaced by commitments, as are the matched rules if any rule tests a non-public
  * input.
  */
 final class DecisionTransitions {
@@ -91,7 +91,7 @@ final class DecisionTransitions {
         TreeSet<String> rules = new TreeSet<>();
         TreeMap<String, Object> outputs = new TreeMap<>();
         for (HistoricDecisionOutputInstance output : instance.getOutputs()) {
-            if (output.getRuleId() != null) { // a literal expression has no rows
+            if (output.getRuleId() != null) { // a literal expression has no rules
                 rules.add(output.getRuleId());
             }
             outputs.merge(name(output), output(output), DecisionTransitions::both);
@@ -111,7 +111,7 @@ final class DecisionTransitions {
         told.put("outputs", outputs);
     }
 
-    /** Outputs must not tell the rows: neither whether one was hit at all, nor what each of them adds to an aggregate. */
+    /** Prevents the outputs from revealing whether a rule matched, or each rule's share of an aggregate. */
     private static void conceal(
             HistoricDecisionInstanceEntity instance,
             PublicTable table,
@@ -137,7 +137,7 @@ final class DecisionTransitions {
         return value == null ? "null" : value;
     }
 
-    /** Several rules hit: their outputs in the order of the rules. */
+    /** Collects the outputs of several matched rules in rule order. */
     private static Object both(Object before, Object next) {
         List<Object> all = new ArrayList<>(before instanceof List<?> list ? list : List.of(before));
         all.add(next);

@@ -25,7 +25,7 @@ import net.sf.jsqlparser.statement.update.UpdateSet;
 import org.chancery.engine.image.Schema;
 import org.chancery.engine.image.Table;
 
-/** Turns one parsed statement that changes rows into its shape. */
+/** Analyses a parsed DML statement to determine its table, columns and keys. */
 final class DmlParser {
 
     private final Schema schema;
@@ -140,7 +140,7 @@ final class DmlParser {
         return select;
     }
 
-    /** The key's values if the predicate is a conjunction that fixes every column of the key. */
+    /** Returns the key's values if the predicate is a conjunction that fixes every key column. */
     private static Optional<List<Operand>> key(Table table, Expression where) {
         List<Expression> conjuncts = new ArrayList<>();
         conjuncts(where, conjuncts);
@@ -206,7 +206,7 @@ final class DmlParser {
         return index;
     }
 
-    /** Parameters in a statement's text: question marks outside quotes. */
+    /** Counts a statement's parameters: the question marks outside quotes. */
     private static int count(String text) {
         int count = 0;
         char quote = 0;

@@ -9,13 +9,12 @@ import org.operaton.bpm.engine.impl.persistence.entity.TimerEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * A timer goes off when it is due and not because somebody asks: a deadline brought forward by hand would withdraw or
- * close a citizen's case. The engine asks here before a job is run, moved or deleted by anybody but the job executor,
- * which takes only what is due.
+ * Prevents timers from being triggered early, which could withdraw or close a citizen's case. The engine calls this
+ * before a job is run, rescheduled or deleted by anything other than the job executor, which acquires only due jobs.
  */
 final class DueTimers extends TenantCommandChecker {
 
-    /** Message code; details hold {@code due}. */
+    /** The error code. Its details contain {@code due}. */
     static final String NOT_DUE = "case.timer-not-due";
 
     @Override
@@ -24,7 +23,7 @@ final class DueTimers extends TenantCommandChecker {
         requireDue(job);
     }
 
-    /** Setting the retries can set the due date as well; a timer that is not due has failed at nothing yet. */
+    /** Setting retries can also set the due date, and a timer that is not due cannot have failed. */
     @Override
     public void checkUpdateRetriesJob(JobEntity job) {
         super.checkUpdateRetriesJob(job);

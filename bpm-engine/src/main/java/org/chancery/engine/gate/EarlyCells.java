@@ -13,15 +13,15 @@ import org.chancery.engine.image.SchemaVersions;
 import org.chancery.engine.image.Table;
 
 /**
- * What Operaton writes into its new columns before their version is in force. It cannot ask first, as our code does, and
- * refusing it would stop all work while a cluster rolls. So those cells stay empty, as in the rows that its last release
- * wrote, which it has to read anyway (ADR 0030).
+ * Discards values that Operaton writes to new columns before their schema version is active. Unlike our code it cannot
+ * check first, and rejecting the writes would stop all work during a rolling upgrade. The cells stay null, as in rows
+ * from its previous release, which it must support anyway (ADR 0030).
  */
 final class EarlyCells {
 
     private EarlyCells() {}
 
-    /** Takes them out of a transaction's images and out of its rows, which it still holds locked. */
+    /** Removes those values from a transaction's images and from its rows, which it still has locked. */
     static void takeBack(List<RowImage> images, Connection real) throws SQLException {
         if (images.stream().noneMatch(image -> hasAny(image, SchemaVersions.FIRST))) {
             return;

@@ -8,8 +8,8 @@ import org.operaton.bpm.engine.impl.interceptor.Command;
 import org.operaton.bpm.engine.impl.interceptor.CommandInterceptor;
 
 /**
- * Sets Operaton's clock from ours before each command. Operaton has one clock in a JVM, which it reads from Joda-Time.
- * The engines of a node share it; one with a {@link SeparateClock} has its time on the thread of its command alone.
+ * Sets Operaton's clock from ours before each command. Operaton has one clock per JVM, read from Joda-Time, which a
+ * node's engines share. An engine with a {@link SeparateClock} uses its own time, only on the command's thread.
  */
 final class EngineClock extends CommandInterceptor {
 
@@ -25,7 +25,7 @@ final class EngineClock extends CommandInterceptor {
     EngineClock(Clock clock) {
         this.clock = clock;
         this.system = clock.getClass() == Clock.systemUTC().getClass();
-        if (system) { // it stands where an earlier engine has left it
+        if (system) { // reset any fixed time left by an earlier engine
             share(() -> DateTimeUtils.SYSTEM_MILLIS_PROVIDER);
         }
     }
@@ -55,7 +55,7 @@ final class EngineClock extends CommandInterceptor {
         }
     }
 
-    /** Who was overtaken by another thread looks again, or that one's command would go on at an earlier time. */
+    /** Rereads the time if another thread wins the race, so that thread's command never sees time go back. */
     private static void share(Supplier<DateTimeUtils.MillisProvider> time) {
         DateTimeUtils.MillisProvider before;
         do {

@@ -14,17 +14,17 @@ import org.operaton.bpm.engine.impl.cfg.auth.AuthorizationCommandChecker;
 import org.operaton.bpm.engine.impl.interceptor.CommandInterceptor;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
-/** How the process engine is set up on a database that passes the gate. */
+/** Configures the process engine for a gated database. */
 public final class EngineSettings {
 
     private EngineSettings() {}
 
     /**
      * @param name unique in this JVM
-     * @param database gated in the product; the schema must exist
-     * @param plugins what is added above the engine
-     * @param beans what expressions may name
-     * @param gate what writes wait for while it replays; nothing waits if there is none
+     * @param database gated in production; the schema must exist
+     * @param plugins additional engine plugins
+     * @param beans the beans that expressions may reference
+     * @param gate the gate that writes wait for during replay; if empty, they never wait
      */
     public static StandaloneProcessEngineConfiguration configure(
             String name,
@@ -54,7 +54,7 @@ public final class EngineSettings {
         engine.setProcessEnginePlugins(new ArrayList<>(plugins));
         engine.setBeans(new HashMap<>(beans));
         quiet(engine);
-        engine.setJobExecutorActivate(false); // whoever keeps the gate starts and stops it
+        engine.setJobExecutorActivate(false); // the gate's owner starts and stops it
         return engine;
     }
 
@@ -64,7 +64,7 @@ public final class EngineSettings {
         return interceptors;
     }
 
-    /** Off: what would write without anybody having asked for it, and what reaches for scripts or the network. */
+    /** Disables features that write on their own initiative, or that use scripts or the network. */
     private static void quiet(StandaloneProcessEngineConfiguration engine) {
         engine.setMetricsEnabled(false);
         engine.setDbMetricsReporterActivate(false);
@@ -73,7 +73,7 @@ public final class EngineSettings {
         engine.setCreateIncidentOnFailedJobEnabled(true);
         engine.setJavaSerializationFormatEnabled(false);
         engine.setCmmnEnabled(false);
-        // otherwise an error that no model catches, reported by a worker outside, ends the case without a word
+        // otherwise an uncaught BPMN error from an external worker silently ends the case
         engine.setEnableExceptionsAfterUnhandledBpmnError(true);
         engine.setAuthorizationEnabled(false);
         engine.setDefaultNumberOfRetries(3);

@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.operaton.bpm.engine.delegate.VariableScope;
 
-/** Values that conditions and decisions read, as a record's JSON holds them. */
+/** Converts the values that conditions and decisions read to their JSON form in records. */
 final class Facts {
 
     private Facts() {}
 
-    /** Those of the names that are variables, with their values. */
+    /** Returns the values of those names that are variables. */
     static Map<String, Object> read(VariableScope scope, Set<String> names) {
         Map<String, Object> facts = new TreeMap<>();
         for (String name : names) {
@@ -26,7 +26,7 @@ final class Facts {
         return facts;
     }
 
-    /** A value as the record's JSON holds it: text, number, boolean or {@code null}; times as ISO 8601 in UTC. */
+    /** Converts a value to a string, number, boolean or {@code null}. Times become ISO 8601 in UTC. */
     static Object json(Object value) {
         return switch (value) {
             case null -> null;

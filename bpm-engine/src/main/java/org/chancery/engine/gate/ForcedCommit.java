@@ -5,8 +5,8 @@ import org.operaton.bpm.engine.impl.cfg.standalone.StandaloneTransactionContext;
 import org.operaton.bpm.engine.impl.interceptor.CommandContext;
 
 /**
- * Commits the connection whenever a command ends well. MyBatis by itself commits only if it wrote something, and does
- * not see what was written on the connection directly.
+ * Commits the connection after every successful command. MyBatis commits only if it wrote something itself, and does
+ * not see direct writes on the connection.
  */
 final class ForcedCommit extends StandaloneTransactionContext {
 

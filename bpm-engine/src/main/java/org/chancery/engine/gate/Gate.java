@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a database transaction commit only after a quorum holds its record.
+ * Lets a database transaction commit only after a quorum has persisted its record.
  *
- * <p><b>Epochs.</b> The gate is open or closed. Each opening begins a new epoch, and a transaction may commit only in
- * the epoch in which its first statement ran: what it read was then the newest state, and nothing was replayed under
- * it since. Whenever the ledger's answer leaves a doubt, or leadership may have moved, the gate closes itself; whoever
- * keeps it ({@code replay.Keeper}) settles the doubt, replays and opens it again.
+ * <p><b>Epochs.</b> The gate is open or closed, and each opening starts a new epoch. A transaction may commit only in
+ * the epoch of its first statement, which guarantees that it read the latest state and that nothing was replayed since.
+ * The gate closes itself whenever an append's outcome is in doubt or leadership may have moved. The recovery
+ * coordinator then resolves the outcome, replays and reopens it.
  *
- * <p><b>Threading.</b> Any number of transactions commit at once. Opening waits for those that still commit.
+ * <p><b>Threading.</b> Any number of transactions may commit concurrently. Reopening waits for those still committing.
  */
 public final class Gate {
 
@@ -55,7 +55,7 @@ public final class Gate {
     private long term;
     private int committing;
 
-    /** @param key with which the node signs its records; empty if it does not */
+    /** @param key the key that signs this node's records; empty for no signing */
     public Gate(
             String node,
             Optional<NodeKey> key,
@@ -88,7 +88,7 @@ public final class Gate {
         return records;
     }
 
-    /** The leaves that the gated database holds. */
+    /** Returns the leaves applied to the gated database. */
     public HeldLeaves held() {
         return held;
     }
@@ -97,50 +97,53 @@ public final class Gate {
         return open;
     }
 
-    /** Whether a majority of the ledger's voters answers at present. */
+    /** Returns whether a majority of the ledger's voters is currently reachable. */
     public boolean hasQuorum() {
         return ledger.status().quorum();
     }
 
-    /** Told after each change, on the committing thread, once it is visible. */
+    /** Registers a listener that is called on the committing thread after each change becomes visible. */
     public AutoCloseable onChange(Runnable listener) {
         changeListeners.add(listener);
         return () -> changeListeners.remove(listener);
     }
 
-    /** Told when the gate has closed itself, on the thread that caused it: wake somebody, do not work. */
+    /** Registers a listener for the gate closing. It runs on the closing thread and should only signal another. */
     public void onClose(Runnable listener) {
         closeListeners.add(listener);
     }
 
-    /** Told after a transaction was refused and rolled back: drop what caches may have kept of it. */
+    /** Registers a listener that is called after a rejected transaction is rolled back, to clear caches. */
     public void onRefusal(Runnable listener) {
         refusalListeners.add(listener);
     }
 
-    /** Told how each transaction with changes fared, on its thread; also of those refused at their first change. */
+    /**
+     * Registers a listener for the outcome of each writing transaction, including those rejected at their first write.
+     * It runs on the transaction's thread.
+     */
     public void onCommit(Consumer<CommitTime> listener) {
         commitListeners.add(listener);
     }
 
-    /** Told when rows turn out to have been wrong: forget whatever was read of any. */
+    /** Registers a listener that must drop all cached row data when rows are found to have been wrong. */
     public void onForget(Runnable memory) {
         memories.add(memory);
     }
 
-    /** Has everything forgotten that may have been read from a wrong row. The gate is closed. */
+    /** Clears all caches that may hold data from an incorrect row. The gate must be closed. */
     public void forget() {
         records.names().forget();
         refusalListeners.forEach(Runnable::run);
         memories.forEach(Runnable::run);
     }
 
-    /** Tells the listeners of {@link #onChange} that replay changed something. */
+    /** Notifies the {@link #onChange} listeners of a change, e.g. by replay. */
     public void changed() {
         changeListeners.forEach(Gate::afterwards);
     }
 
-    /** Whoever hears of a change cannot undo it. */
+    /** Runs a listener and logs any failure, since it cannot undo the change. */
     private static void afterwards(Runnable telling) {
         try {
             telling.run();
@@ -161,7 +164,7 @@ public final class Gate {
         notifyAll();
     }
 
-    /** Closes the gate: transactions that have not proposed their record yet are refused. */
+    /** Closes the gate. Transactions that have not yet proposed their record are rejected. */
     public void close() {
         synchronized (this) {
             if (!open) {
@@ -172,24 +175,24 @@ public final class Gate {
         closeListeners.forEach(Runnable::run);
     }
 
-    /** Closes the gate for as long as this node runs: its database does not agree with the ledger. */
+    /** Closes the gate until this node restarts, because its database has diverged from the ledger. */
     public void closeForGood() {
         forGood = true;
         close();
     }
 
-    /** Closes the gate as its keeper leaves: nobody waits for it to open any more. */
+    /** Closes the gate when the recovery coordinator stops, so that callers no longer wait for it to reopen. */
     public void abandon() {
         unkept = true;
         close();
     }
 
-    /** Whether a closed gate may open again by itself before long: that of a standby stays closed. */
+    /** Returns whether a closed gate may soon reopen by itself. A standby's stays closed. */
     boolean mayOpen() {
         return !forGood && !unkept && !ledger.disk().isLow() && hasQuorum() && !anotherLeads();
     }
 
-    /** Whether the engine of another member leads, as far as this node knows. */
+    /** Returns whether another member is the leader, as far as this node knows. */
     public boolean anotherLeads() {
         return ledger.members()
                 .filter(members -> members.leader()
@@ -205,7 +208,7 @@ public final class Gate {
         }
     }
 
-    /** Waits a while for the gate to open. */
+    /** Waits up to the given time for the gate to open. */
     public synchronized boolean awaitOpen(long millis) throws InterruptedException {
         long end = System.nanoTime() + millis * 1_000_000;
         for (long left = millis; !open && left > 0; left = (end - System.nanoTime()) / 1_000_000) {
@@ -225,7 +228,7 @@ public final class Gate {
     /**
      * Commits a database transaction through the gate, or rolls it back and throws.
      *
-     * @throws GateRefused if it was refused; see its reason
+     * @throws GateRefused if it was rejected; see its reason
      */
     void commit(Connection real, GateTransaction transaction) throws SQLException {
         if (!transaction.hasChanges()) {
@@ -305,8 +308,8 @@ public final class Gate {
     }
 
     /**
-     * Every doubt closes the gate, and closes it before the rollback: whoever waits for this transaction's row locks
-     * must not commit on its absence while its record may yet be in the log.
+     * Appends the record. An uncertain outcome closes the gate before the rollback, so that transactions waiting for
+     * this one's row locks cannot commit without its changes while its record may still be in the log.
      */
     private Committed append(Entry entry, long decidedIn) throws GateRefused {
         try {
@@ -321,8 +324,8 @@ public final class Gate {
     }
 
     /**
-     * An act that was taken to the next leader has its record from there, in a later term: what this transaction changed
-     * is not what that record says.
+     * Rejects a record from a later term: the next leader executed the retried command, so that record does not contain
+     * this transaction's changes.
      */
     private Committed own(Committed leaf, long decidedIn) throws GateRefused {
         if (leaf.term() == decidedIn) {
@@ -345,7 +348,9 @@ public final class Gate {
         notifyAll();
     }
 
-    /** Anything but an oversized record means that this node may have lost the lead or its quorum: close. */
+    /**
+     * Translates a ledger error. All but an oversized record may mean lost leadership or quorum, and close the gate.
+     */
     private EngineException refusal(LedgerException refused) {
         return switch (refused) {
             case LedgerException.NoQuorum e -> {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.chancery.engine.EngineException;
 
 /**
- * The gate did not let a transaction commit; it was rolled back. It travels through JDBC, MyBatis and the engine as a
- * cause; {@link #reason(Throwable)} finds what to tell the caller.
+ * Thrown when the commit gate rejects a transaction, which is rolled back. It propagates as a cause through JDBC,
+ * MyBatis and the engine; {@link #reason(Throwable)} extracts the error for the caller.
  */
 public final class GateRefused extends SQLException {
 
@@ -17,12 +17,12 @@ public final class GateRefused extends SQLException {
         this.reason = reason;
     }
 
-    /** What the engine's face throws. */
+    /** Returns the exception that the engine's API throws. */
     public EngineException reason() {
         return reason;
     }
 
-    /** The gate's reason behind an exception, if the gate was the cause. */
+    /** Returns the gate's reason, if the gate caused the exception. */
     public static Optional<EngineException> reason(Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof GateRefused refused) {

@@ -6,7 +6,7 @@ import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tries the steps of a start again while the gate refuses them. */
+/** Retries start-up steps while the commit gate rejects them. */
 public final class GateRetry {
 
     private static final Logger LOG = LoggerFactory.getLogger(GateRetry.class);
@@ -15,15 +15,15 @@ public final class GateRetry {
     private final Gate gate;
     private final long patienceMillis;
 
-    /** @param patienceMillis how long to go on while nothing is replayed */
+    /** @param patienceMillis how long to retry without any replay progress */
     public GateRetry(Gate gate, long patienceMillis) {
         this.gate = gate;
         this.patienceMillis = patienceMillis;
     }
 
     /**
-     * Leadership may move while a node starts. What a start writes may be written again, so it is tried again for as
-     * long as it is the gate that refuses. A standby writes nothing: it waits until the leader's start has reached it.
+     * Runs a step, retrying while the gate rejects it. Leadership may move during start-up, and start-up writes are
+     * idempotent. A standby writes nothing; it waits until the leader's writes have been replicated to it.
      */
     public <T> T get(Supplier<T> step) {
         long held = -1;

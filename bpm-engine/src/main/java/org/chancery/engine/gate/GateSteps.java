@@ -2,7 +2,7 @@ package org.chancery.engine.gate;
 
 import org.chancery.ledger.Entry;
 
-/** Told where a commit stands, so that a fault run can stop the process there. In production it does nothing. */
+/** Hooks at each stage of a commit, where fault injection tests can stop the process. A no-op in production. */
 @FunctionalInterface
 public interface GateSteps {
 
@@ -13,17 +13,17 @@ public interface GateSteps {
 
     /** The steps of one commit, in order. */
     enum Step {
-        /** The record is complete; nobody else has seen it. */
+        /** The record is complete but has not left this node. */
         BEFORE_PROPOSE,
-        /** The record goes to the group now; the call that follows returns only with the group's answer. */
+        /** The record is about to be sent to the group; the next call blocks until the group responds. */
         PROPOSING,
-        /** A quorum holds the record. */
+        /** A quorum has persisted the record. */
         AFTER_QUORUM,
-        /** The database transaction marks the leaf as its own and is about to commit. */
+        /** The database transaction has marked the leaf as applied and is about to commit. */
         BEFORE_COMMIT,
         /** The change is visible in the database. */
         AFTER_COMMIT,
-        /** The caller is about to be told. */
+        /** The call is about to return. */
         BEFORE_REPLY
     }
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.chancery.engine.image.RowImage;
 
 /**
- * What one database transaction did so far. Get it from a gated connection with
- * {@code connection.unwrap(GateTransaction.class)}; it lives as long as the transaction.
+ * The changes made so far by one database transaction. Obtain it from a gated connection with
+ * {@code connection.unwrap(GateTransaction.class)}; it is valid until the transaction ends.
  */
 public final class GateTransaction {
 
@@ -23,24 +23,24 @@ public final class GateTransaction {
         transitions.add(transition);
     }
 
-    /** The newest transition. */
+    /** Returns the most recent transition. */
     Optional<Transition> last() {
         return transitions.isEmpty() ? Optional.empty() : Optional.of(transitions.getLast());
     }
 
-    /** Notes the epoch on which this transaction's reads and writes rest, at its first statement. */
+    /** Captures the epoch of this transaction's reads and writes at its first statement. */
     void begin(long current) {
         if (epoch == NOT_BEGUN) {
             epoch = current;
         }
     }
 
-    /** Notes how long its record took to be committed by a quorum, or refused. */
+    /** Sets the time until its record was committed by a quorum or rejected. */
     void waited(long nanos) {
         waited = nanos;
     }
 
-    /** In nanoseconds; 0 if no record was proposed. */
+    /** Returns the quorum wait in nanoseconds; 0 if no record was proposed. */
     long waited() {
         return waited;
     }

@@ -14,9 +14,8 @@ import java.sql.Statement;
 import java.util.Optional;
 
 /**
- * A connection whose commit passes the gate. Reads go straight to the database; statements that change rows are
- * watched by {@link GatedStatement}. Autocommit is kept here as a notion only: in that mode each changing statement
- * is a gated transaction of its own.
+ * A connection that commits through the commit gate. Reads go directly to the database; writes are captured by
+ * {@link GatedStatement}. Autocommit is emulated: in that mode, each write is its own gated transaction.
  */
 final class GatedConnection implements InvocationHandler {
 
@@ -92,7 +91,7 @@ final class GatedConnection implements InvocationHandler {
         return GatedStatement.wrap(real.prepareStatement((String) args[0]), shape, this);
     }
 
-    /** Rows that can be changed where they stand would be changed beside the gate. */
+    /** Rejects updatable result sets, which would bypass the gate. */
     private static void requireReadOnly(Method method, Object[] args) throws SQLException {
         Class<?>[] types = method.getParameterTypes();
         int concurrency = types.length > 0 && types[0] == String.class ? 2 : 1;
@@ -100,7 +99,7 @@ final class GatedConnection implements InvocationHandler {
         refuseIf(updatable, "updatable result sets");
     }
 
-    /** Statements without parameters; changing ones are run as prepared ones. */
+    /** Wraps a statement without parameters, so that writes run as prepared statements. */
     private Statement statement(Statement plain) {
         return (Statement) Proxy.newProxyInstance(
                 GatedConnection.class.getClassLoader(),
@@ -108,7 +107,7 @@ final class GatedConnection implements InvocationHandler {
                 new PlainStatement(plain, this, gate.shapes()));
     }
 
-    /** What describes a connection knows it; it must not hand out the real one. */
+    /** Wraps the metadata so that it does not expose the underlying connection. */
     private DatabaseMetaData metaData(DatabaseMetaData plain) {
         return (DatabaseMetaData) Proxy.newProxyInstance(
                 GatedConnection.class.getClassLoader(),
@@ -132,7 +131,7 @@ final class GatedConnection implements InvocationHandler {
         return new StatementRunner(real, transaction.images());
     }
 
-    /** Called after each changing statement: in autocommit mode it is a transaction of its own. */
+    /** Called after each write. Commits it in autocommit mode. */
     void statementDone() throws SQLException {
         if (autoCommit) {
             commit();
@@ -140,8 +139,8 @@ final class GatedConnection implements InvocationHandler {
     }
 
     /**
-     * A failure may have undone more than its own statement: H2 rolls the transaction back on a deadlock, PostgreSQL
-     * on any error. Whoever swallows it must not commit what is left.
+     * Marks the transaction as rollback-only, in case the caller swallows the exception. A failure may undo earlier
+     * statements too: H2 rolls back on a deadlock, PostgreSQL on any error.
      */
     void statementFailed() throws SQLException {
         broken = true;
@@ -168,8 +167,8 @@ final class GatedConnection implements InvocationHandler {
     }
 
     /**
-     * Unlike JDBC's own rule, switching the mode does not commit: MyBatis switches it on when it gives a connection
-     * back, also after a failure that it took for a read. What was not committed by then is rolled back.
+     * Switches the mode and, unlike standard JDBC, rolls back pending changes instead of committing them. MyBatis
+     * enables autocommit when it releases a connection, even after a failure in what it considered a read.
      */
     private void setAutoCommit(boolean on) throws SQLException {
         if (on && !autoCommit && (broken || transaction.hasChanges())) {

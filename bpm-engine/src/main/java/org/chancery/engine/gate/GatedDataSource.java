@@ -8,8 +8,8 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
- * Hands out connections that commit through the gate. It stands outside the pool, so that it sees every transaction;
- * the pool's connections are never in autocommit mode.
+ * Provides connections that commit through the commit gate. It wraps the pool, so it sees every transaction. Pooled
+ * connections are never in autocommit mode.
  */
 public final class GatedDataSource implements DataSource {
 
@@ -21,7 +21,7 @@ public final class GatedDataSource implements DataSource {
         this.gate = gate;
     }
 
-    /** For whoever has to know what the database holds. */
+    /** Returns the gate, for callers that need to know which leaves the database has applied. */
     public Gate gate() {
         return gate;
     }

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A prepared statement that changes rows: remembers what is bound to it and leaves the images of what it did. */
+/** A prepared write statement that tracks its bound parameters and captures row images of its changes. */
 final class GatedStatement implements InvocationHandler {
 
     private static final int NANOS_PER_MICRO = 1000;
@@ -90,7 +90,7 @@ final class GatedStatement implements InvocationHandler {
         }
     }
 
-    /** Streams are read here, since they can be read once only. */
+    /** Binds a parameter. Streams are buffered here, because they can be read only once. */
     private void set(int index, Method method, Object[] args) throws Throwable {
         switch (args[1]) {
             case InputStream stream -> setBytes(index, bytes(stream));
@@ -149,7 +149,7 @@ final class GatedStatement implements InvocationHandler {
         real.setString(index, text);
     }
 
-    /** Databases round to microseconds, each in its own way, so nothing finer reaches them. */
+    /** Truncates to microseconds, because databases round finer values differently. */
     private void setTimestamp(int index, Timestamp timestamp) throws SQLException {
         Timestamp micros = timestamp;
         if (timestamp.getNanos() % NANOS_PER_MICRO != 0) {

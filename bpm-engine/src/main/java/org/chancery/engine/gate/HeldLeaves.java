@@ -7,25 +7,25 @@ import java.sql.SQLException;
 import java.util.TreeSet;
 
 /**
- * Which leaves the database holds: all below a mark, and some above it, since commits may finish out of log order.
- * Thread-safe.
+ * The leaves applied to the database: all leaves below a watermark, plus some above it, because commits may complete
+ * out of log order. Thread-safe.
  */
 public final class HeldLeaves {
 
-    /** Rows that the database hands over at once: without it PostgreSQL hands over all. */
+    /** Without a fetch size, PostgreSQL returns all rows at once. */
     private static final int FETCHED = 10_000;
 
     private final TreeSet<Long> beyond = new TreeSet<>();
     private long below;
 
-    /** Every leaf below this index; none if it is not positive. */
+    /** Returns the set of all leaves below the index; empty if the index is not positive. */
     public static HeldLeaves allBelow(long index) {
         HeldLeaves all = new HeldLeaves();
         all.below = Math.max(0, index);
         return all;
     }
 
-    /** Reads it from the database's own marks. */
+    /** Loads the set from the leaf markers in the database. */
     public static HeldLeaves load(Connection connection) throws SQLException {
         HeldLeaves held = new HeldLeaves();
         try (PreparedStatement query = connection.prepareStatement("select LEAF_ from CH_LEAF order by LEAF_")) {
@@ -39,7 +39,7 @@ public final class HeldLeaves {
         return held;
     }
 
-    /** Forgets these and holds what those are: the database was found to hold something else. */
+    /** Replaces the contents, after the database was found to contain different leaves. */
     public void become(HeldLeaves those) {
         HeldLeaves now = those.copy();
         synchronized (this) {
@@ -49,7 +49,7 @@ public final class HeldLeaves {
         }
     }
 
-    /** These as they are now. */
+    /** Returns a snapshot of this set. */
     public synchronized HeldLeaves copy() {
         HeldLeaves copy = new HeldLeaves();
         copy.below = below;
@@ -57,7 +57,7 @@ public final class HeldLeaves {
         return copy;
     }
 
-    /** These and those. */
+    /** Returns the union of both sets. */
     public HeldLeaves and(HeldLeaves those) {
         HeldLeaves both = copy();
         HeldLeaves others = those.copy();
@@ -85,18 +85,18 @@ public final class HeldLeaves {
         return leaf < below || beyond.contains(leaf);
     }
 
-    /** Every leaf below this index is held. */
+    /** Returns the index below which every leaf is applied. */
     public synchronized long below() {
         return below;
     }
 
-    /** How many of the leaves {@code [from, to)} are not held. */
+    /** Counts the leaves in {@code [from, to)} that are not applied. */
     public synchronized long missing(long from, long to) {
         long first = Math.max(from, below);
         return first >= to ? 0 : to - first - beyond.subSet(first, to).size();
     }
 
-    /** One more than the highest leaf held, 0 if none is. */
+    /** Returns the highest applied index plus one, or 0 if the set is empty. */
     public synchronized long top() {
         return beyond.isEmpty() ? below : beyond.last() + 1;
     }

@@ -26,7 +26,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 import org.operaton.bpm.engine.task.IdentityLinkType;
 
-/** Turns the engine's history events into business transitions on the running transaction; stores nothing itself. */
+/** Converts history events into business transitions on the current transaction. Persists nothing itself. */
 final class HistoryAnnotator implements HistoryEventHandler {
 
     private static final String INSTANCES = "nrOfInstances";
@@ -100,7 +100,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
         }
     }
 
-    /** The visit to the call activity that starts this process. */
+    /** Returns the id of the call activity instance that starts this process. */
     private static String caller(HistoricProcessInstanceEventEntity event) {
         ExecutionEntity called =
                 Context.getCommandContext().getExecutionManager().findExecutionById(event.getProcessInstanceId());
@@ -110,8 +110,9 @@ final class HistoryAnnotator implements HistoryEventHandler {
     }
 
     /**
-     * Variables of one scope share a transition if nothing else happened between their changes. A variable goes only
-     * with its scope, which the visit's end tells: no way in deletes one (REST refuses it, expressions and work cannot).
+     * Records a variable change. Consecutive changes in one scope share a transition. Deletions are not recorded: a
+     * variable is removed only when its scope ends. The REST API rejects deletion, and expressions and service task
+     * handlers cannot delete.
      */
     private void variable(GateTransaction transaction, HistoricVariableUpdateEventEntity event) {
         boolean changed = is(event, HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
@@ -129,7 +130,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
         if (told == change) {
             transaction.annotate(change);
         }
-        // What stands there in clear needs no commitment.
+        // A value recorded in plaintext needs no commitment.
         if (isPublic(event)) {
             told.fact(event.getVariableName(), value(event));
         } else {
@@ -137,7 +138,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
         }
     }
 
-    /** How many instances a multiple task has is the path itself, not what the case is about. */
+    /** The instance count of a multi-instance activity is public: it is control flow, not case data. */
     private boolean isPublic(HistoricVariableUpdateEventEntity event) {
         return INSTANCES.equals(event.getVariableName())
                 || models.publicFacts(Context.getCommandContext(), event.getProcessDefinitionId())
@@ -191,7 +192,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
         }
     }
 
-    /** An administrator gave a failed job more attempts, or none. */
+    /** Records that an administrator changed the retries of a failed job. */
     private void retries(GateTransaction transaction, UserOperationLogEntryEventEntity event) {
         if (event.getJobId() != null && "retries".equals(event.getProperty())) {
             JobEntity job = Context.getCommandContext().getJobManager().findJobById(event.getJobId());

@@ -6,23 +6,23 @@ import org.operaton.bpm.engine.impl.interceptor.Session;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 
-/** What stands above the engine may refuse acts that no listener hears of: it adds a session of this type to the engine. */
+/** Lets higher layers reject operations for which the engine has no listener. Registered as an engine session. */
 public interface InterventionGuard extends Session {
 
-    /** A process is about to be modified or migrated; throws to refuse. */
+    /** Called before a process is modified or migrated. Throws to reject the operation. */
     void intervenes(ExecutionEntity process);
 
-    /** A worker is about to lock this task or to report on it; throws to refuse. */
+    /** Called before a worker locks the task or reports on it. Throws to reject the operation. */
     void works(ExternalTaskEntity task);
 
-    /** The running command's guard, if its engine has one. */
+    /** Returns the guard of the current command, if the engine has one. */
     static Optional<InterventionGuard> current() {
         return Context.getProcessEngineConfiguration().getSessionFactories().containsKey(InterventionGuard.class)
                 ? Optional.of(Context.getCommandContext().getSession(InterventionGuard.class))
                 : Optional.empty();
     }
 
-    /** Asks that guard whether a process may be changed by hand. */
+    /** Checks with the current guard that the process may be changed manually. */
     static void ask(ExecutionEntity process) {
         current().ifPresent(guard -> guard.intervenes(process));
     }

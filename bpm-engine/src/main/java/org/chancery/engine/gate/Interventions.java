@@ -17,8 +17,8 @@ import org.operaton.bpm.engine.migration.MigrationPlanExecutionBuilder;
 import org.operaton.bpm.engine.runtime.ProcessInstanceModificationBuilder;
 
 /**
- * What somebody does to a running case past its model is told as an act of its own, before all that follows from it: the
- * engine's history has only the consequences, which look like steps that nothing led to.
+ * Records each modification or migration of a running case as its own transition, before its effects. The engine's
+ * history contains only the effects, which would look like steps without a cause.
  */
 final class Interventions extends RuntimeServiceImpl {
 
@@ -43,7 +43,7 @@ final class Interventions extends RuntimeServiceImpl {
         };
     }
 
-    /** An act on this process by whoever acts now. */
+    /** Creates the transition for an intervention in the process by the current actor. */
     static Transition told(String type, ExecutionEntity process, ModelHashes.Model model) {
         InterventionGuard.ask(process);
         return Annotations.of(type, ClockUtil.getCurrentTime().toInstant(), model, process.getRootProcessInstanceId())
@@ -52,7 +52,7 @@ final class Interventions extends RuntimeServiceImpl {
                 .with("role", role());
     }
 
-    /** Only an administrator or a process operator may; anybody else is told as what they are. */
+    /** Returns the role that permits interventions (administrator or process operator), else the actor's first role. */
     private static String role() {
         return Acting.current()
                 .flatMap(actor -> Stream.of(Actor.Role.ADMINISTRATOR, Actor.Role.PROCESS_OPERATOR)
@@ -63,7 +63,7 @@ final class Interventions extends RuntimeServiceImpl {
                 .orElse(null);
     }
 
-    /** Each process that goes over to another model, and which elements there take the place of those here. */
+    /** Records each migrated process with its mapping from source to target elements. */
     private static final class ToldMigration extends MigrateProcessInstanceCmd {
 
         private final ModelHashes models;
@@ -81,7 +81,7 @@ final class Interventions extends RuntimeServiceImpl {
                 ProcessDefinitionEntity target,
                 boolean skipJavaSerializationFormatCheck) {
             ExecutionEntity process = context.getExecutionManager().findExecutionById(processInstanceId);
-            if (process != null) { // or the engine says so
+            if (process != null) { // otherwise the engine reports the error
                 Annotations.current()
                         .ifPresent(transaction -> transaction.annotate(told(context, process, plan, target)));
             }

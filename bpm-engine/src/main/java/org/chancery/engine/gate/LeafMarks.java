@@ -13,14 +13,14 @@ import java.util.UUID;
 import org.chancery.ledger.Committed;
 
 /**
- * The rows that say which leaves a database holds, written in the same database transaction as the leaf's changes, and
- * which cases a leaf concerns. They belong to one node and can be derived from the ledger, so they are not gated.
+ * Stores which leaves a database has applied and which cases each leaf affects. A marker is written in the same
+ * transaction as the leaf's changes. Markers are local to a node and derivable from the ledger, so they are not gated.
  */
 public final class LeafMarks {
 
     public static final List<String> TABLES = List.of("CH_LEAF", "CH_LEAF_CASE");
 
-    /** Creates the tables; run at genesis, H2 and PostgreSQL alike. */
+    /** Creates the tables at genesis, on both H2 and PostgreSQL. */
     public static final List<String> DDL = List.of(
             "create table CH_LEAF (LEAF_ bigint not null, RECORD_ varchar(36) not null, TERM_ bigint not null,"
                     + " KIND_ varchar(16) not null, primary key (LEAF_))",
@@ -29,7 +29,7 @@ public final class LeafMarks {
 
     private LeafMarks() {}
 
-    /** The leaves from {@code first} to {@code last}, both included, that the database holds. */
+    /** Returns the applied leaves from {@code first} to {@code last}, inclusive. */
     public static Set<Long> between(Connection real, long first, long last) throws SQLException {
         Set<Long> leaves = new HashSet<>();
         try (PreparedStatement query =
@@ -45,7 +45,7 @@ public final class LeafMarks {
         return leaves;
     }
 
-    /** The id of the record that the database holds as this leaf. */
+    /** Returns the id of the record that the database applied at this leaf index. */
     public static Optional<UUID> record(Connection real, long leaf) throws SQLException {
         try (PreparedStatement query = real.prepareStatement("select RECORD_ from CH_LEAF where LEAF_ = ?")) {
             query.setLong(1, leaf);

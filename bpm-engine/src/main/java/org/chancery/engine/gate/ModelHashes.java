@@ -13,7 +13,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.task.TaskDefinition;
 import org.operaton.bpm.engine.repository.ResourceDefinition;
 
-/** Which model a definition id stands for. Ids are random and never used again, so what was found once stays true. */
+/** Caches the model for each definition id. Ids are random and never reused, so entries do not go stale. */
 final class ModelHashes {
 
     /** @param hash SHA-256 of the deployed file, base64url */
@@ -22,7 +22,7 @@ final class ModelHashes {
     private final Map<String, Model> models = new ConcurrentHashMap<>();
     private final Map<String, Optional<String>> forms = new ConcurrentHashMap<>();
 
-    /** A row may have been wrong after all. */
+    /** Clears the cache, in case it was filled from a corrupt row. */
     void forget() {
         models.clear();
         forms.clear();
@@ -49,21 +49,21 @@ final class ModelHashes {
     }
 
     /**
-     * SHA-256 (base64url) of the form file that a start event or user task shows, as deployed with its process; empty if it
-     * names none.
+     * Returns the SHA-256 (base64url) of the form of a start event or user task, as deployed with its process; empty if
+     * the element has no form.
      */
     Optional<String> form(CommandContext context, String definitionId, String element) {
         return forms.computeIfAbsent(definitionId + " " + element, id -> findForm(context, definitionId, element));
     }
 
-    /** Names of the facts that records of this process tell. */
+    /** Returns the names of the facts that records of this process publish. */
     Set<String> publicFacts(CommandContext context, String definitionId) {
         return PublicFacts.of(context.getProcessEngineConfiguration()
                 .getDeploymentCache()
                 .findDeployedProcessDefinitionById(definitionId));
     }
 
-    /** The decision's table; empty if it is decided otherwise. */
+    /** Returns the decision table; empty if the decision uses other logic. */
     Optional<DmnDecisionTableImpl> table(CommandContext context, String definitionId) {
         Object decision = context.getProcessEngineConfiguration()
                 .getDeploymentCache()

@@ -9,12 +9,12 @@ import org.operaton.bpm.impl.juel.Builder;
 import org.operaton.bpm.impl.juel.TreeBuilderException;
 
 /**
- * Names of variables that expressions may read. Where the language leaves a doubt a name more is found, not one less: it
- * stands for no fact that is public.
+ * Finds the variables that expressions may read. Where the syntax is ambiguous, it reports too many names rather than
+ * too few, which is safe because an extra name is not a public fact.
  */
 final class Names {
 
-    /** A word as the engine's FEEL reads it. */
+    /** An identifier as defined by the engine's FEEL parser. */
     private static final Pattern WORD = Pattern.compile("\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*+");
 
     private static final Pattern CALLED = Pattern.compile("\\s*\\(");
@@ -48,13 +48,13 @@ final class Names {
         return names;
     }
 
-    /** Whether everybody may know what the expression says: it reads public facts only, or is a literal. */
+    /** Returns whether the expression's value may be published: it reads only public facts or is a literal. */
     static boolean arePublic(String expression, Set<String> facts) {
         Set<String> names = of(List.of(expression));
         return names.isEmpty() ? isLiteral(expression) : facts.containsAll(names);
     }
 
-    /** FEEL with {@code ${} is refused at deployment; JUEL without it is plain text. */
+    /** FEEL that contains a JUEL delimiter is rejected at deployment; JUEL without one is plain text. */
     private static boolean isJuel(String expression) {
         return expression.contains("${") || expression.contains("#{");
     }
@@ -67,12 +67,12 @@ final class Names {
                     .getIdentifierNodes()
                     .forEach(node -> names.add(node.getName()));
         } catch (TreeBuilderException | IllegalArgumentException e) {
-            words(expression).forEach(names::add); // the engine will say what is wrong with it
+            words(expression).forEach(names::add); // the engine reports the syntax error
         }
         return names;
     }
 
-    /** Every word that is neither the language's nor a function's, and every name in backticks. */
+    /** Returns all identifiers except keywords and function names, plus all names in backticks. */
     private static Set<String> feel(String expression) {
         Set<String> names = new LinkedHashSet<>();
         Matcher quoted = FeelText.TOKENS.matcher(expression);
@@ -102,7 +102,7 @@ final class Names {
         return WORD.matcher(text).results().map(found -> found.group()).toList();
     }
 
-    /** The text without names in backticks and comments, each string empty. */
+    /** Removes comments and names in backticks, and empties all string literals. */
     private static String code(String expression) {
         return FeelText.TOKENS.matcher(expression).replaceAll(token -> token.group("text") == null ? " " : "\"\"");
     }

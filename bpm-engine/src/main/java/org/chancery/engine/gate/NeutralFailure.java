@@ -7,9 +7,8 @@ import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.delegate.BpmnError;
 
 /**
- * What may be kept and told of a failure: which exception, and where in the code. Exceptions' own texts may quote
- * personal values ('430102… is no number'), and what the engine keeps of a failed job outlives every erasure, so the
- * texts stay behind.
+ * A failure reduced to its exception type and code location, safe to store and report. The message is dropped because
+ * it may quote personal data ('430102… is not a number'), and stored job failures survive erasure.
  */
 public final class NeutralFailure extends RuntimeException {
 
@@ -25,8 +24,9 @@ public final class NeutralFailure extends RuntimeException {
     }
 
     /**
-     * @return the exception itself where its text is ours or the engine acts on its kind: refusals, errors that the
-     *     model catches, lost races; otherwise one without the texts
+     * Redacts a failure unless its message is our own or the engine acts on its type.
+     *
+     * @return the original rejection, BPMN error or optimistic locking conflict; otherwise a redacted exception
      */
     public static Throwable of(Throwable thrown) {
         Throwable innermost = thrown;
@@ -46,8 +46,9 @@ public final class NeutralFailure extends RuntimeException {
     }
 
     /**
-     * What the tables keep of a job's failure: its text and whole stack trace. Of a refusal that is the code alone, since
-     * its details and its causes may quote what was entered. A lost race stays one, and so costs the job no attempt.
+     * Returns the form of a job failure whose message and full stack trace may be persisted. A rejection is reduced to
+     * its code, because details and causes may quote user input. An optimistic locking conflict keeps its type, so it
+     * does not use up a retry.
      */
     static Throwable kept(Throwable thrown) {
         return switch (of(thrown)) {

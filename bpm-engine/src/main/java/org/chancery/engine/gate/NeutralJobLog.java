@@ -4,7 +4,7 @@ import org.operaton.bpm.engine.impl.history.event.HistoryEvent;
 import org.operaton.bpm.engine.impl.history.producer.CacheAwareHistoryEventProducer;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** The engine's history logs a job's failure by a way of its own, past {@link RefusedJobs}: it keeps no more of it. */
+/** Redacts failures in the historic job log, which the engine writes without using {@link RefusedJobs}. */
 final class NeutralJobLog extends CacheAwareHistoryEventProducer {
 
     @Override

@@ -2,19 +2,19 @@ package org.chancery.engine.gate;
 
 import org.chancery.engine.image.ColumnKind;
 
-/** Where a value in a statement comes from. */
+/** The source of a value in an SQL statement. */
 sealed interface Operand {
 
-    /** The statement's parameter of this number, from 1. */
+    /** A bind parameter, by 1-based index. */
     record Parameter(int index) implements Operand {}
 
-    /** A constant in the statement's text; {@code null} for SQL NULL. */
+    /** A literal in the SQL text; {@code null} for SQL NULL. */
     record Constant(Object value) implements Operand {}
 
-    /** Something only the database can work out. */
+    /** An expression that only the database can evaluate. */
     record Computed() implements Operand {}
 
-    /** The value in the column's Java form; not for {@link Computed}. */
+    /** Returns the value as the column's Java type. Not supported for {@link Computed}. */
     default Object value(ColumnKind kind, Parameters parameters) {
         return switch (this) {
             case Parameter parameter -> kind.normalise(parameters.get(parameter.index()));

@@ -4,7 +4,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
 
-/** The values bound to a statement so far, by number from 1, as the caller gave them. */
+/** The unconverted values bound to a statement so far, by 1-based index. */
 final class Parameters {
 
     private Object[] values = new Object[16];
@@ -30,7 +30,7 @@ final class Parameters {
         return copy;
     }
 
-    /** Binds parameters {@code from} to {@code to} (inclusive) to another statement, beginning at {@code target}. */
+    /** Binds parameters {@code from} to {@code to} (inclusive) to another statement, starting at {@code target}. */
     void bind(int from, int to, PreparedStatement statement, int target) throws SQLException {
         for (int i = from; i <= to; i++) {
             statement.setObject(target + i - from, get(i));

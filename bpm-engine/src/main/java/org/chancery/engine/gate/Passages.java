@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells a chain of transitions in fewer: a visit that began and ended within one transaction and a second has 'passed',
- * and the flows that are taken from an element within a second stand with the end of its visit, together with the facts
- * their conditions read. Nothing is lost by it: which element a flow leaves and enters stands in the model. What took
- * longer is told by its begin, by what happened meanwhile and by its end, each with its time.
+ * Merges consecutive transitions to make records smaller. An activity instance that starts and ends within one
+ * transaction and one second becomes a single 'passed' transition. Flows taken within a second are attached to the end
+ * of their source activity, with the facts that their conditions read.
+ *
+ * <p>No information is lost, because the model defines each flow's source and target. Longer activities keep separate,
+ * timestamped transitions for their start, their end and events in between.
  */
 final class Passages {
 
@@ -33,7 +35,7 @@ final class Passages {
         }
     }
 
-    /** The begin of the same visit, if nothing else was entered since: what encloses others tells begin and end. */
+    /** Merges an end into its start, unless another activity was entered in between. Enclosing scopes keep both. */
     private Optional<Transition> begun(Transition end) {
         for (int i = told.size() - 1; i >= 0; i--) {
             Transition before = told.get(i);
@@ -51,10 +53,10 @@ final class Passages {
         return Optional.empty();
     }
 
-    /** The end of the visit from which a flow is taken. */
+    /** Merges a taken flow into the end transition of its source activity. */
     private Optional<Transition> left(Transition flow) {
         if (flow.element().isEmpty()) {
-            return Optional.empty(); // deployed before flows without an id were refused
+            return Optional.empty(); // deployed before flow ids became mandatory
         }
         for (int i = told.size() - 1; i >= 0; i--) {
             Transition source = told.get(i);

@@ -6,8 +6,9 @@ import org.operaton.bpm.engine.impl.interceptor.Command;
 import org.operaton.bpm.engine.impl.interceptor.CommandInterceptor;
 
 /**
- * Lets commands wait a little while the node catches up, which mostly takes a fraction of a second. Without a quorum
- * nothing waits: reads are answered, writes are refused at once. Jobs never wait: the gate's keeper waits for them.
+ * Delays commands briefly while the node catches up, which usually takes less than a second. Without a quorum there is
+ * no delay: reads are served and writes are rejected immediately. Jobs are never delayed, because the recovery
+ * coordinator waits for them.
  */
 final class Patience extends CommandInterceptor {
 

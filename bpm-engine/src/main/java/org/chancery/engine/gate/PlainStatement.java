@@ -8,7 +8,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Optional;
 
-/** A statement without parameters: reads go to the database, changes are run as prepared statements. */
+/** A statement without parameters. Reads go to the database; writes run as prepared statements. */
 final class PlainStatement implements InvocationHandler {
 
     private final Statement plain;

@@ -15,17 +15,19 @@ import org.chancery.engine.image.Schema;
 import org.chancery.engine.image.SchemaVersions;
 
 /**
- * What a record holds for the group's members alone, before it is sealed: one byte format version, four bytes schema
- * fingerprint, eight bytes time (microseconds since 1970 UTC), then the parts, compressed with Zstandard (RFC 8878).
+ * The plaintext of the part of a record that only cluster members can read.
  *
- * @param cases numbers of the cases concerned
- * @param actor person id of who acted, if it was not the engine itself
- * @param seed 16 bytes from which the salts of the public part's commitments follow; empty if the record is about one
- *     case, whose own salt they follow from, see {@code Commitments}
- * @param withheld canonical JSON of facts that the public part only commits to: number of the transition to a map of
- *     path ({@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}) and value; empty if none
- * @param details canonical JSON of the transitions if they were too long for the public part; otherwise empty
- * @param images what the transaction did, in statement order
+ * <p>Format: format version (1 byte), schema fingerprint (4 bytes), time in microseconds since the epoch (8 bytes),
+ * then the components, compressed with Zstandard (RFC 8878).
+ *
+ * @param cases the numbers of the affected cases
+ * @param actor the actor's person id; empty if the engine itself acted
+ * @param seed 16 bytes from which the salts of the public part's commitments are derived; empty for a single-case
+ *     record, which uses the case's salt (see {@code Commitments})
+ * @param withheld canonical JSON of the facts that the public part only commits to, by transition index and path
+ *     ({@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}); empty if none
+ * @param details canonical JSON of the transitions if they did not fit in the public part; otherwise empty
+ * @param images the transaction's row changes, in statement order
  */
 public record PrivatePart(
         List<String> cases,
@@ -41,12 +43,12 @@ public record PrivatePart(
         cases = List.copyOf(cases);
     }
 
-    /** The same with the transitions that were too long for the public part. */
+    /** Returns a copy that includes the transitions that did not fit in the public part. */
     PrivatePart with(byte[] longTransitions) {
         return new PrivatePart(cases, actor, seed, withheld, longTransitions, images);
     }
 
-    /** The oldest version of the schema that can hold its rows; it is written under that one's fingerprint. */
+    /** Returns the oldest schema version that can hold the rows. Its fingerprint is written to the header. */
     int version() {
         return images.stream().mapToInt(RowImage::version).max().orElse(SchemaVersions.FIRST);
     }

@@ -10,9 +10,9 @@ import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
 /**
- * Which facts of a process everybody may read. An analyst lists their names, divided by commas or spaces, in the
- * process's extension property {@code publicFacts}: variables that conditions and decisions read, and outputs of
- * decisions. What is not listed may follow from something personal; records only commit to it.
+ * Parses which facts of a process are public. The extension property {@code publicFacts} lists their names, separated
+ * by commas or spaces: variables read by conditions and decisions, and decision outputs. Unlisted facts may derive from
+ * personal data, so records contain only commitments to them.
  */
 public final class PublicFacts implements BpmnParseListener {
 
@@ -27,7 +27,7 @@ public final class PublicFacts implements BpmnParseListener {
         }
     }
 
-    /** The names of a list as the property holds it. */
+    /** Parses the property value into names. */
     public static Set<String> names(String listed) {
         return Stream.of(listed.split("[,\\s]+"))
                 .filter(name -> !name.isEmpty())

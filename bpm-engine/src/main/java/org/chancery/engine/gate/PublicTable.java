@@ -9,7 +9,7 @@ import org.operaton.bpm.dmn.engine.impl.DmnDecisionTableInputImpl;
 import org.operaton.bpm.dmn.engine.impl.DmnDecisionTableRuleImpl;
 import org.operaton.bpm.dmn.engine.impl.DmnExpressionImpl;
 
-/** What of a decision table follows from public facts alone. */
+/** Determines which parts of a decision table depend only on public facts. */
 final class PublicTable {
 
     private final boolean table;
@@ -18,8 +18,8 @@ final class PublicTable {
     private final Set<String> outputs = new TreeSet<>();
 
     /**
-     * @param table empty if the decision is no table: then nothing of it is public
-     * @param facts names of the public facts
+     * @param table empty if the decision is not a table, in which case nothing is public
+     * @param facts the names of the public facts
      */
     PublicTable(Optional<DmnDecisionTableImpl> table, Set<String> facts) {
         this.table = table.isPresent();
@@ -40,25 +40,25 @@ final class PublicTable {
                 .isPresent();
     }
 
-    /** Whether the decision is a table at all. */
+    /** Returns whether the decision is a table. */
     boolean isTable() {
         return table;
     }
 
-    /** Whether the input of this clause may be told. */
+    /** Returns whether the input of this clause may be published. */
     boolean hasInput(String clause) {
         return inputs.contains(clause);
     }
 
     /**
-     * Whether the rows hit may be told: no row of the table asks for a withheld fact. One that does would be told by the
-     * hit of another row, or by none.
+     * Returns whether the matched rules may be published, which requires that no rule tests a withheld fact. Otherwise
+     * a match of another rule, or no match, could reveal that fact.
      */
     boolean tellsRules() {
         return tellsRules;
     }
 
-    /** Names of the outputs that a hit has. */
+    /** Returns the output names of a matched rule. */
     Set<String> outputs() {
         return outputs;
     }

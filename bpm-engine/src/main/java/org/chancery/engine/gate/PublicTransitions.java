@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The transitions of one record as its public part states them. What they have in common is said once, by the record:
- * a transition that names no case, process, version or model has the record's; one that names no time happened within
- * a second of the record's.
+ * Encodes a record's transitions for its public part. Shared values appear once, on the record: a transition without a
+ * case, process, version or model inherits the record's. A transition without a time occurred within a second of the
+ * record's time.
  */
 final class PublicTransitions {
 
@@ -22,8 +22,8 @@ final class PublicTransitions {
     private final Optional<ModelHashes.Model> theModel;
 
     /**
-     * @param cases names by root process instance
-     * @param time of the record
+     * @param cases the case names by root process instance
+     * @param time the record's time
      */
     PublicTransitions(List<Transition> transitions, Map<String, CaseNames.Name> cases, Instant time) {
         this.transitions = transitions;
@@ -37,7 +37,7 @@ final class PublicTransitions {
                         .findFirst();
     }
 
-    /** The case that all of them are about. */
+    /** Returns the case that all transitions belong to, if there is exactly one. */
     private Optional<CaseNames.Name> oneCase() {
         var roots = new HashSet<Optional<String>>();
         transitions.forEach(transition -> roots.add(transition.root()));
@@ -48,7 +48,7 @@ final class PublicTransitions {
         return theCase;
     }
 
-    /** What the record says for all of them. */
+    /** Returns the record-level members shared by all transitions. */
     Map<String, Object> common() {
         Map<String, Object> common = new TreeMap<>();
         theCase.ifPresent(name -> common.put("case", name.pseudonym()));
@@ -57,9 +57,9 @@ final class PublicTransitions {
     }
 
     /**
-     * What each says of itself.
+     * Returns the members specific to each transition.
      *
-     * @param seed of the record's commitments
+     * @param seed the seed of the record's commitments
      */
     List<Map<String, Object>> own(byte[] seed) {
         List<Map<String, Object>> own = new ArrayList<>();
@@ -69,7 +69,7 @@ final class PublicTransitions {
         return own;
     }
 
-    /** What the public part only commits to: number of the transition, as text, to path and value. */
+    /** Returns the values that the public part only commits to, by transition index (as a string) and path. */
     Map<String, Object> withheld() {
         Map<String, Object> withheld = new TreeMap<>();
         for (int number = 0; number < transitions.size(); number++) {

@@ -9,7 +9,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Optional;
 
-/** What a query found: it knows the statement that was gated, not the real one, and its rows cannot be changed. */
+/** A read-only result set that exposes the gated statement instead of the underlying one. */
 final class ReadRows implements InvocationHandler {
 
     private final ResultSet real;
@@ -21,8 +21,8 @@ final class ReadRows implements InvocationHandler {
     }
 
     /**
-     * @param answer of a JDBC method; what is not a result set is given back as it is
-     * @param statement the gated one; empty for what describes the database, which JDBC answers with {@code null}
+     * @param answer the result of a JDBC call; returned unchanged unless it is a result set
+     * @param statement the gated statement; empty for metadata queries, for which JDBC returns {@code null}
      */
     static Object wrap(Object answer, Optional<Statement> statement) {
         return answer instanceof ResultSet rows

@@ -23,16 +23,16 @@ import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.NodeKey;
 
-/** Makes the record of a transaction: public part (canonical JSON, RFC 8785) and sealed private part. */
+/** Builds the record of a transaction: a public part (canonical JSON, RFC 8785) and an encrypted private part. */
 public final class Records {
 
     /**
-     * Of the format of records; tables have versions of their own (ADR 0030). Whoever changes it counts on, and goes
-     * on reading what went before; nodes of two versions then write the older form (ledger.Members#reads).
+     * The record format version; tables are versioned separately (ADR 0030). Increment it when the format changes, and
+     * keep reading older versions. A mixed-version cluster writes the older format.
      */
     public static final int VERSION = 3;
 
-    /** A record that is ready to be proposed, and what the database must remember of it. */
+    /** A record that is ready to be proposed, with the metadata that the database stores about it. */
     record Draft(Entry entry, String kind, Map<String, CaseNames.Name> cases) {
         List<String> numbers() {
             return cases.values().stream()
@@ -50,7 +50,7 @@ public final class Records {
     private final CaseNames names;
     private final SecureRandom random = new SecureRandom();
 
-    /** @param key with which the node signs its records; empty if it does not */
+    /** @param key the key that signs this node's records; empty if they are unsigned */
     Records(String node, Clock clock, Schema schema, GroupCipher cipher, Optional<NodeKey> key) {
         this.node = node;
         this.clock = clock;
@@ -64,7 +64,7 @@ public final class Records {
         return names;
     }
 
-    /** Makes the record of an engine transaction. May add a row to it: the salt of a case seen for the first time. */
+    /** Creates the record of an engine transaction. May add a row to the transaction: the salt of a new case. */
     Draft of(GateTransaction transaction, Connection real, long term) throws SQLException {
         EarlyCells.takeBack(transaction.images(), real);
         Map<String, CaseNames.Name> cases = new LinkedHashMap<>();
@@ -112,7 +112,7 @@ public final class Records {
         return Map.of("org", actor.organisation(), "key", Digests.personKey(salt, actor.personId()));
     }
 
-    /** A record of the engine itself that changes no row, such as a barrier. */
+    /** Creates an engine record without row changes, such as a barrier. */
     public Entry bare(String kind, long term) {
         UUID id = UUID.randomUUID();
         Map<String, Object> members = head(id, kind, term, now());
@@ -121,9 +121,9 @@ public final class Records {
     }
 
     /**
-     * The record of genesis: all rows of the schema as it was created.
+     * Creates the genesis record, which contains all rows of the newly created schema.
      *
-     * @param raised see {@link VersionInForce#raise}: a ledger may begin with a later version than the first
+     * @param raised the result of {@link VersionInForce#raise}; a ledger may start at a later schema version
      */
     public Entry genesis(List<RowImage> rows, Optional<Map<String, Object>> raised, long term) {
         Map<String, Object> created = new TreeMap<>(Map.of("type", "schema-created", "schema", schema.toString()));
@@ -166,7 +166,7 @@ public final class Records {
         return new Entry(id, bytes, sealed);
     }
 
-    /** They stay in public as long as they fit: by them a receipt of before is revoked. */
+    /** Returns the status transitions if they fit. They stay public because they revoke earlier receipts. */
     private static List<Map<String, Object>> statuses(List<Map<String, Object>> transitions) {
         List<Map<String, Object>> statuses = transitions.stream()
                 .filter(transition -> "status".equals(transition.get("type")))
@@ -174,7 +174,7 @@ public final class Records {
         return CanonicalJson.write(statuses).length > Ledger.MAX_PUBLIC_BYTES / 2 ? List.of() : statuses;
     }
 
-    /** The record's text, signed by this node if it signs its records: the signature is over the text without it. */
+    /** Serialises the record and signs it if the node has a key. The signature covers all other members. */
     private byte[] written(Map<String, Object> members) {
         byte[] record = CanonicalJson.write(members);
         if (key.isEmpty()) {

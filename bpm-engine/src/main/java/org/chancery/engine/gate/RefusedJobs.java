@@ -7,10 +7,12 @@ import org.operaton.bpm.engine.impl.jobexecutor.DefaultFailedJobCommandFactory;
 import org.operaton.bpm.engine.impl.jobexecutor.FailedJobCommandFactory;
 
 /**
- * A job whose commit the gate refused has not failed: neither its retries nor its log change. It stays locked until
- * the gate opens again, which releases all locks. Nor has a timer failed that somebody tried to bring forward. A record
- * that can never be written, since it is too long or holds what cannot be kept, is the job's own failure. What is kept
- * of a failure names no person: see {@link NeutralFailure}.
+ * Prevents a commit rejected by the gate from counting as a job failure. The job's retries and log are unchanged, and
+ * it stays locked until the gate reopens and releases all locks. An attempt to fire a timer early is not a failure
+ * either.
+ *
+ * <p>A record that can never be written, because it is too large or has unstorable content, does fail the job. Stored
+ * failures contain no personal data; see {@link NeutralFailure}.
  */
 final class RefusedJobs implements FailedJobCommandFactory {
 
@@ -33,7 +35,7 @@ final class RefusedJobs implements FailedJobCommandFactory {
                 .or(() -> DatabaseAway.reason(exception));
     }
 
-    /** The engine hands on what its checkers throw as it is, and asks them before the job itself begins. */
+    /** The engine runs its command checkers before the job starts and propagates their exceptions unwrapped. */
     private static Optional<EngineException> early(Throwable exception) {
         return exception instanceof EngineException.NotPermitted refusal
                         && refusal.code().equals(DueTimers.NOT_DUE)

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.chancery.engine.image.RowImage;
 
-/** What row changes alone say about a transaction: its kind, and transitions where no history event told of any. */
+/** Derives a transaction's kind from its row changes, plus transitions that no history event reports. */
 final class RowChanges {
 
     private final List<RowImage> images;
@@ -17,7 +17,7 @@ final class RowChanges {
         this.images = images;
     }
 
-    /** {@code deployment}, {@code business} or {@code technical}. */
+    /** Returns {@code deployment}, {@code business} or {@code technical}. */
     String kind(boolean hasTransitions) {
         if (touches("ACT_RE_DEPLOYMENT")) {
             return "deployment";
@@ -26,7 +26,9 @@ final class RowChanges {
         return hasTransitions || ours ? "business" : "technical";
     }
 
-    /** Deployed resources, always; and, if nothing else told of it, which tables of ours were changed. */
+    /**
+     * Returns transitions for deployed resources or, if there are no other transitions, for changed Chancery tables.
+     */
     List<Transition> transitions(boolean nothingElse, Instant now) {
         List<Transition> transitions = new ArrayList<>();
         if (touches("ACT_RE_DEPLOYMENT")) {
@@ -46,7 +48,7 @@ final class RowChanges {
         return transitions;
     }
 
-    /** One transition for each process and decision in the file; one for the file alone if it holds none. */
+    /** Returns one transition per process and decision in the file, or one for the file if it has none. */
     private List<Transition> deployed(RowImage resource, Instant now) {
         List<Transition> definitions = images.stream()
                 .filter(image -> image.change() == RowImage.Change.INSERT)

@@ -7,9 +7,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Tells a query that only reads from one that changes rows on its way: a data change delta table ({@code FROM OLD TABLE
- * (DELETE …)}), a common table expression with {@code RETURNING}, {@code SELECT … INTO}. It looks at words outside
- * texts, quoted names and comments, whatever the database's dialect would make of the rest.
+ * Distinguishes read-only queries from queries that also write: data change delta tables
+ * ({@code FROM OLD TABLE (DELETE …)}), common table expressions with {@code RETURNING}, and {@code SELECT … INTO}. It
+ * only scans keywords outside strings, quoted names and comments, so it is independent of the dialect.
  */
 final class SelectText {
 
@@ -23,7 +23,7 @@ final class SelectText {
 
     private SelectText() {}
 
-    /** Whether the statement reads and changes nothing. */
+    /** Returns whether the statement is a query that changes nothing. */
     static boolean reads(String sql) {
         List<String> words = words(sql);
         if (words.isEmpty() || !BEGIN.contains(words.getFirst())) {
@@ -38,7 +38,7 @@ final class SelectText {
         return true;
     }
 
-    /** Whether a statement that changes rows does so on the way to a result, or under a common table expression. */
+    /** Returns whether a write statement returns rows or uses a common table expression. */
     static boolean answers(String sql) {
         List<String> words = words(sql);
         return words.contains("returning") || BEGIN.contains(words.isEmpty() ? "" : words.getFirst());

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that stands still until it is moved. An engine that runs by it leaves the time of all others alone. */
+/** A clock that advances only when set. An engine that uses it does not affect the time of other engines. */
 public final class SeparateClock extends Clock {
 
     private volatile Instant now;

@@ -10,12 +10,12 @@ import org.apache.ibatis.transaction.Transaction;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 
 /**
- * An engine whose SQL mappings are parsed once per JVM: that takes seconds, and is most of an engine's start. Operaton's
- * own way to share them shares the database too; here each engine keeps its own.
+ * An engine configuration that parses the SQL mappings once per JVM, because parsing takes seconds and dominates
+ * startup. Unlike with Operaton's own sharing option, each engine keeps its own database.
  */
 public final class SharedMappings extends StandaloneProcessEngineConfiguration {
 
-    /** All that the mappings depend on. */
+    /** The settings that the mappings depend on. */
     private record Dialect(String database, String tablePrefix, boolean batches, Integer timeoutSeconds) {}
 
     private static final Map<Dialect, Configuration> PARSED = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ public final class SharedMappings extends StandaloneProcessEngineConfiguration {
     private Configuration parse() {
         super.initSqlSessionFactory();
         Configuration mappings = sqlSessionFactory.getConfiguration();
-        mappings.setEnvironment(null); // so that no engine can ever reach the first one's database
+        mappings.setEnvironment(null); // prevents access to the first engine's database
         return mappings;
     }
 }

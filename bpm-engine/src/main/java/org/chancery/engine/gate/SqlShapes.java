@@ -14,13 +14,12 @@ import net.sf.jsqlparser.statement.update.Update;
 import org.chancery.engine.image.Schema;
 
 /**
- * The shapes of all statements seen so far. What cannot be captured as row images is refused here, before it runs:
- * changes of the schema, procedure calls, upserts, inserts from queries, queries that change rows, statements over
- * several tables.
+ * Parses and caches SQL statements. Statements that cannot be captured as row images are rejected before they run: DDL,
+ * procedure calls, upserts, inserts from queries, queries that write, and multi-table writes.
  */
 final class SqlShapes {
 
-    /** Statement texts vary with the length of IN lists only; more than this many would be a leak. */
+    /** SQL texts vary only by the length of IN lists, so more entries would indicate a leak. */
     private static final int MAX_CACHED = 4096;
 
     private static final SqlShape READ = new SqlShape.Read();
@@ -32,7 +31,7 @@ final class SqlShapes {
         this.schema = schema;
     }
 
-    /** @throws SQLException if the statement cannot pass the gate */
+    /** @throws SQLException if the gate does not support the statement */
     SqlShape of(String sql) throws SQLException {
         SqlShape known = cache.get(sql);
         if (known != null) {

@@ -10,7 +10,7 @@ import org.chancery.engine.image.RowImage;
 import org.chancery.engine.image.RowImage.Change;
 import org.chancery.engine.image.Table;
 
-/** Runs statements that change rows and collects the images of the rows they changed. */
+/** Executes write statements and collects the images of the changed rows. */
 final class StatementRunner {
 
     private final Connection real;
@@ -21,7 +21,7 @@ final class StatementRunner {
         this.images = images;
     }
 
-    /** Collects the image of a statement by key that has just run and found its row. */
+    /** Captures the image of a keyed statement that has just changed its row. */
     void ran(SqlShape shape, Parameters parameters) throws SQLException {
         switch (shape) {
             case SqlShape.Insert insert -> inserted(insert, parameters);
@@ -67,8 +67,8 @@ final class StatementRunner {
     }
 
     /**
-     * Runs a statement whose rows a predicate finds: resolves and locks the keys, then changes those rows only, so
-     * that what is recorded is what happened whatever order the database keeps its rows in.
+     * Executes a statement with a predicate. Resolves and locks the keys, then changes only those rows, so that the
+     * record matches the actual changes regardless of the database's row order.
      *
      * @return the number of rows changed
      */

@@ -5,9 +5,9 @@ import java.util.Map;
 import org.chancery.engine.EngineException.InvalidInput;
 
 /**
- * Texts that every database and every image can hold. Half a surrogate pair has no UTF-8 form: a database in memory
- * would keep it, the ledger could not, and the audit would take the difference for tampering. PostgreSQL cannot store
- * the character 0.
+ * Validates that a string can be stored in every database and row image. An unpaired surrogate has no UTF-8 encoding:
+ * an in-memory database would store it but the ledger could not, and the audit would report tampering. PostgreSQL
+ * cannot store the NUL character.
  */
 final class StorableText {
 

@@ -19,8 +19,8 @@ import org.operaton.bpm.engine.impl.util.ClockUtil;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
 /**
- * Annotates each sequence flow that is taken, with the facts that the conditions at its source could read: public ones
- * as they are, others as commitments.
+ * Records each sequence flow that is taken, with the facts that the conditions at its source could read. Public facts
+ * are recorded in plaintext, all others as commitments.
  */
 final class TakenFlows implements BpmnParseListener {
 

@@ -17,8 +17,8 @@ import org.operaton.bpm.engine.runtime.ProcessInstanceModificationBuilder;
 import org.operaton.bpm.engine.runtime.ProcessInstanceModificationInstantiationBuilder;
 
 /**
- * A modification that the record tells in the words in which it was ordered: the elements that are cancelled, and those
- * before, after or on which the case goes on.
+ * Records a process modification as it was requested: the cancelled elements, and the elements before, after or on
+ * which the case continues.
  */
 final class ToldModification extends ProcessInstanceModificationBuilderImpl {
 
@@ -26,7 +26,7 @@ final class ToldModification extends ProcessInstanceModificationBuilderImpl {
 
     private final ModelHashes models;
     private final Map<String, List<String>> orders = new TreeMap<>();
-    /** Visits, of which the element is known once the engine looks at the case. */
+    /** Ids of cancelled instances. Their elements are resolved when the command runs. */
     private final List<String> visits = new ArrayList<>();
 
     ToldModification(CommandExecutor executor, String processInstanceId, ModelHashes models) {
@@ -108,7 +108,7 @@ final class ToldModification extends ProcessInstanceModificationBuilderImpl {
     private void tell(CommandContext context) {
         ExecutionEntity process = context.getExecutionManager().findExecutionById(getProcessInstanceId());
         if (process == null) {
-            return; // the engine says so
+            return; // the engine reports the error
         }
         if (!visits.isEmpty()) {
             ActivityInstance tree = context.runWithoutAuthorization(new GetActivityInstanceCmd(getProcessInstanceId()));
@@ -120,7 +120,7 @@ final class ToldModification extends ProcessInstanceModificationBuilderImpl {
         Annotations.current().ifPresent(transaction -> transaction.annotate(told));
     }
 
-    /** The element of this visit, or of what waits to begin; none if there is no such visit. */
+    /** Returns the element of the activity or transition instance; empty if there is no such instance. */
     private static Stream<String> elements(ActivityInstance at, String visit) {
         return at.getId().equals(visit)
                 ? Stream.of(at.getActivityId())

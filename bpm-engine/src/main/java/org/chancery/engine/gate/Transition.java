@@ -11,13 +11,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One business transition, as it is gathered while the transaction runs; {@link PublicTransitions} writes it into the
- * record. Holds no personal data: texts are ids of models and elements, facts are typed and non-personal, values that
- * are not facts are only committed to.
+ * A business transition, collected while the transaction runs and written to the record by {@link PublicTransitions}.
+ * It publishes no personal data: strings are model and element ids, facts are typed and non-personal, and other values
+ * appear only as commitments.
  */
 public final class Transition {
 
-    /** What happens within it is told without a time of its own. */
+    /** Transitions within this interval share one timestamp. */
     private static final Duration ONE_MOMENT = Duration.ofSeconds(1);
 
     private final Instant at;
@@ -41,17 +41,16 @@ public final class Transition {
         this.at = at;
     }
 
-    /** Names the case by its root process instance; the record carries the case's pseudonym instead. */
+    /** Sets the case by its root process instance. The record contains the case's pseudonym instead. */
     public Transition of(String rootProcessInstance) {
         root = rootProcessInstance;
         return this;
     }
 
     /**
-     * Adds a member of the record.
+     * Adds a member to the record.
      *
-     * @param value a text, an integral or floating number, a boolean, or maps with text keys and lists of these;
-     *     nothing is added for {@code null}
+     * @param value a string, number or boolean, or a list or string-keyed map of these; {@code null} is ignored
      */
     public Transition with(String member, Object value) {
         if (value != null) {
@@ -60,68 +59,68 @@ public final class Transition {
         return this;
     }
 
-    /** Adds a value that the record names and commits to, but does not tell; a later one of the same name replaces it. */
+    /** Adds a named commitment to a value without disclosing it. Replaces an earlier value of the same name. */
     public Transition committing(String name, String value) {
         committed.put(name, value);
         return this;
     }
 
     /**
-     * Adds a value that the public part commits to and the private part holds.
+     * Adds a value that is stored in the private part, with a commitment in the public part.
      *
-     * @param path where it would stand: {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME} or {@code rules}
+     * @param path {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME} or {@code rules}
      */
     public Transition withholding(String path, Object value) {
         withheld.put(path, value);
         return committing(path, new String(CanonicalJson.write(value), StandardCharsets.UTF_8));
     }
 
-    /** @param definition under which it happened */
+    /** @param definition the model under which the transition occurred */
     Transition under(ModelHashes.Model definition) {
         model = definition;
         return this;
     }
 
-    /** @param id of the diagram's element, {@code null} if it concerns none */
+    /** @param id the BPMN element id, or {@code null} if there is none */
     Transition at(String id) {
         element = id;
         return this;
     }
 
-    /** @param activityInstance the engine's id of one visit to the element; the record carries a short tag instead */
+    /** @param activityInstance the activity instance id; the record contains a short tag instead */
     Transition visit(String activityInstance) {
         instance = activityInstance;
         return this;
     }
 
     /**
-     * @param activityInstance the engine's id of the visit that encloses this one: to a subprocess, to an activity with
-     *     several instances, of a called process; {@code null} if none does
+     * @param activityInstance the id of the enclosing instance (subprocess, multi-instance activity or called process),
+     *     or {@code null} if there is none
      */
     Transition within(String activityInstance) {
         scope = activityInstance;
         return this;
     }
 
-    /** Tells a public fact's new value. */
+    /** Records the new value of a public fact. */
     @SuppressWarnings("unchecked")
     void fact(String name, Object value) {
         ((Map<String, Object>) members.computeIfAbsent("facts", facts -> new TreeMap<String, Object>()))
                 .put(name, value);
     }
 
-    /** Whether it tells already of a new value of this variable. */
+    /** Returns whether this transition already records a new value of the variable. */
     boolean sets(String name) {
         return committed().containsKey(name)
                 || members.get("facts") instanceof Map<?, ?> facts && facts.containsKey(name);
     }
 
-    /** @param personId whom it concerns; the record carries their key in this case instead */
+    /** @param personId the assignee; the record contains their per-case pseudonym instead */
     Transition to(String personId) {
         return naming("to", personId);
     }
 
-    /** @param member of the record, which holds this person's key in this case; {@code null} names nobody */
+    /** @param member the record member for the person's per-case pseudonym; omitted if the person is {@code null} */
     public Transition naming(String member, String personId) {
         if (personId != null) {
             named.put(member, personId);
@@ -129,13 +128,13 @@ public final class Transition {
         return this;
     }
 
-    /** @param member of the record, which holds the keys of all these persons in this case, in alphabetical order */
+    /** @param member the record member for the persons' per-case pseudonyms, sorted alphabetically */
     public Transition naming(String member, Collection<String> personIds) {
         named.put(member, List.copyOf(personIds));
         return this;
     }
 
-    /** The visit began and ended within the transaction and a moment: one transition tells both. */
+    /** Merges in the end of an activity instance that started in the same transaction and second. */
     void passed(Transition end) {
         type = "passed";
         instance = null;
@@ -143,7 +142,7 @@ public final class Transition {
         take(end);
     }
 
-    /** Takes over what another transition, which is told with this one, commits to. */
+    /** Copies the commitments of a transition that is merged into this one. */
     void take(Transition other) {
         committed.putAll(other.committed);
         withheld.putAll(other.withheld);
@@ -153,7 +152,7 @@ public final class Transition {
         return at;
     }
 
-    /** Whether both happened within a second, so that one time can stand for both. */
+    /** Returns whether both occurred within a second, so they can share a timestamp. */
     boolean isWithinAMomentOf(Transition other) {
         return isWithinAMomentOf(other.at);
     }
@@ -186,7 +185,7 @@ public final class Transition {
         return Optional.ofNullable(scope);
     }
 
-    /** Member to person id, or to a list of them. */
+    /** Returns a person id, or a list of ids, for each member. */
     SortedMap<String, Object> named() {
         return named;
     }

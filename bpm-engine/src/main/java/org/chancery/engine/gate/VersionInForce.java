@@ -10,12 +10,12 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.image.SchemaVersions;
 
 /**
- * The version of the schema that holds in a ledger. Each later one has a gated row, so it changes with the record that
- * tells of it: at the same index on every node, in a rebuild and in a snapshot, whole or not at all.
+ * The schema version that is active in a ledger. Each upgrade adds a gated row, so the version changes atomically with
+ * its record, at the same index on every node, in rebuilds and in snapshots.
  */
 public final class VersionInForce {
 
-    /** Type of the transition: {@code to} which version, and its {@code hash}. No statement stands in it. */
+    /** The transition type. It contains the new version ({@code to}) and its {@code hash}, but no SQL. */
     public static final String CHANGED = "schema-changed";
 
     private static final String COUNT = "select count(*) from CH_REGISTER where REGISTER_ = 'chancery.schema'";
@@ -24,7 +24,7 @@ public final class VersionInForce {
 
     private VersionInForce() {}
 
-    /** As this transaction sees it. Code that does something new asks here whether all nodes can follow. */
+    /** Returns the version visible to this transaction. New features use it to check that all nodes support them. */
     public static int of(Connection connection) {
         try (PreparedStatement query = connection.prepareStatement(COUNT);
                 ResultSet row = query.executeQuery()) {
@@ -36,9 +36,9 @@ public final class VersionInForce {
     }
 
     /**
-     * Puts a version in force with the running transaction.
+     * Activates a version in the current transaction.
      *
-     * @return what its record has to tell; empty if that version, or a later one, is in force already
+     * @return the members to record; empty if this version or a later one is already active
      */
     public static Optional<Map<String, Object>> raise(Connection connection, int version) {
         int before = of(connection);
@@ -56,7 +56,7 @@ public final class VersionInForce {
                 : Optional.empty();
     }
 
-    /** Refuses rows that a node of the version in force could not read. */
+    /** Rejects rows that a node running the active version could not read. */
     static void require(Connection real, int version) throws GateRefused {
         if (version > SchemaVersions.FIRST && version > of(real)) {
             throw new GateRefused(

@@ -7,7 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** A prepared statement that reads: passes everything on, and tells the connection when it fails. */
+/** A prepared query that delegates its calls and reports failures to the connection. */
 final class WatchedRead implements InvocationHandler {
 
     private final PreparedStatement real;

@@ -10,13 +10,13 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
 /**
- * What workers report of external tasks, and how many attempts these are given: the engine's history tells neither with
- * the attempts that are left. A report's own text may quote personal values and would outlive every erasure, so it stays
- * with the worker, as {@link NeutralFailure} does with exceptions. The {@link InterventionGuard} is asked before each.
+ * Records failures and retry changes of external tasks, because the engine's history omits the remaining retries. The
+ * worker's error message is dropped, as in {@link NeutralFailure}: it may quote personal data and would survive
+ * erasure. The {@link InterventionGuard} checks each worker call first.
  */
 final class WorkerReports extends ExternalTaskServiceImpl {
 
-    /** What is kept instead of the report's text. */
+    /** Stored in place of the worker's error message. */
     static final String WITHHELD = "work-failed: reported by its worker, whose log holds the cause";
 
     private final ModelHashes models;
@@ -76,7 +76,7 @@ final class WorkerReports extends ExternalTaskServiceImpl {
 
     private void guarded(String taskId, Runnable act) {
         commandExecutor.execute(context -> {
-            Optional.ofNullable(taskId) // of a task that is not there, the act tells
+            Optional.ofNullable(taskId) // the action reports a missing task
                     .map(context.getExternalTaskManager()::findExternalTaskById)
                     .ifPresent(WorkerReports::ask);
             act.run();

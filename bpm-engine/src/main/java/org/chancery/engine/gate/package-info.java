@@ -1,5 +1,5 @@
 /**
- * The gate: captures what each database transaction does as row images and lets it commit only once a quorum holds its
- * record (I1).
+ * The commit gate. Captures each database transaction as row images and lets it commit only after a quorum has
+ * persisted its record (I1).
  */
 package org.chancery.engine.gate;

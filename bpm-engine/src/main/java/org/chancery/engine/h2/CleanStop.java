@@ -13,17 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether an H2 database was closed in peace. H2 writes its file in the background, one table's tree after the other,
- * while transactions go on: a process that is killed then may leave one table as it was before a transaction and
- * another as it was after, and nothing in the file tells. So only what was closed is believed as it
- * lies (ADR 0015). A mark beside the file stands for that; it is gone before the file is opened for writing.
+ * A marker file that shows that an H2 database was shut down cleanly. It is removed before the database is opened for
+ * writing.
+ *
+ * <p>H2 writes its tables one by one in the background while transactions continue. A crash may leave one table before
+ * a transaction and another after it, with no sign of this in the file. Therefore only a cleanly closed file is trusted
+ * as is (ADR 0015).
  */
 final class CleanStop {
 
     private static final Logger LOG = LoggerFactory.getLogger(CleanStop.class);
 
     private static final String MARK = "closed";
-    /** Bytes of the first of the two blocks of H2's file header. */
+    /** Size of the first of H2's two file header blocks. */
     private static final int HEAD = 4_096;
 
     private final Path file;
@@ -34,19 +36,19 @@ final class CleanStop {
         this.folder = file.getParent();
     }
 
-    /** Whether the file, if there is one, was closed in peace and not opened for writing since. */
+    /** Returns whether the file is absent, or was closed cleanly and not opened for writing since. */
     boolean isBelieved() {
         return Files.notExists(file) || Files.exists(folder.resolve(MARK));
     }
 
-    /** Takes the mark away, for good, before the file is opened for writing. */
+    /** Durably removes the marker before the file is opened for writing. */
     void opening() throws IOException {
         if (Files.deleteIfExists(folder.resolve(MARK))) {
             sync(folder);
         }
     }
 
-    /** Sets the mark, or logs why not: somebody has the file open still, or H2 gave it up without saying so. */
+    /** Writes the marker. Logs a warning instead if the file is still open or H2 silently aborted it. */
     void closed() throws IOException {
         if (Files.notExists(file)) {
             return;
@@ -64,14 +66,14 @@ final class CleanStop {
         }
     }
 
-    /** H2 writes into the file's head, last and synced, that it wrote everything; its next write takes that away. */
+    /** Checks the clean flag, which H2 syncs to the header last and clears on its next write. */
     private boolean isWhole() throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return new String(in.readNBytes(HEAD), StandardCharsets.ISO_8859_1).contains(",clean:1,");
         }
     }
 
-    /** Whether this or another process has the file open. */
+    /** Returns whether any process has the file open. */
     boolean isInUse() throws IOException {
         if (Files.notExists(file)) {
             return false;

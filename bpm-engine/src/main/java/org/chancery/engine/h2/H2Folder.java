@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of an H2 database, and what of them is believed: a file that was closed in peace ({@link CleanStop}), else its
- * last save point ({@link RollbackJournal}), else nothing.
+ * The files of an H2 database. A cleanly closed file is trusted ({@link CleanStop}). Otherwise the file is rolled back
+ * to its last savepoint ({@link RollbackJournal}) or, failing that, set aside.
  */
 public final class H2Folder {
 
@@ -44,7 +44,7 @@ public final class H2Folder {
         this.stop = new CleanStop(file);
     }
 
-    /** Its JDBC address, without settings. */
+    /** Returns the JDBC URL, without settings. */
     public String url() {
         return "jdbc:h2:file:" + JournaledPath.name(folder.resolve("engine"));
     }
@@ -53,22 +53,22 @@ public final class H2Folder {
         return Files.exists(file);
     }
 
-    /** Whether the file, if there is one, can be believed as it lies. */
+    /** Returns whether the file is absent or can be trusted without recovery. */
     public boolean wasClosed() {
         return stop.isBelieved();
     }
 
-    /** Whether an opening may find something to believe. */
+    /** Returns whether opening the database may find usable data. */
     public boolean mayGoOn() {
         return exists() && (wasClosed() || Files.exists(journal));
     }
 
-    /** Whether H2 refused because another process has the file open. */
+    /** Returns whether H2 failed because another process has the file open. */
     public static boolean isInUse(SQLException refusal) {
         return refusal.getErrorCode() == ErrorCode.DATABASE_ALREADY_OPEN_1;
     }
 
-    /** Whether this or another process has the file open. */
+    /** Returns whether any process has the file open. */
     public boolean isInUse() throws IOException {
         return stop.isInUse();
     }
@@ -77,7 +77,7 @@ public final class H2Folder {
         return new IllegalStateException("The database in " + folder + " is in use by another process", cause);
     }
 
-    /** Leaves a file that is whole, or none, for H2 to open; what H2 writes then can be taken back. */
+    /** Leaves a consistent file, or none, for H2 to open, and starts journalling writes to it. */
     JournaledPath.Journaled take() throws IOException {
         Path real = Files.createDirectories(folder).toRealPath().resolve(file.getFileName());
         if (isInUse()) {
@@ -91,14 +91,14 @@ public final class H2Folder {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
                 writes.save(channel, whole.getAsLong());
             } catch (IOException full) {
-                writes.delete(); // a node without room starts all the same, for reading
+                writes.delete(); // a node with a full disk still starts, to serve reads
             }
         }
         stop.opening();
         return JournaledPath.of(real, writes);
     }
 
-    /** H2 looks for the newest version that is complete, and would take one between two save points without a word. */
+    /** Rolls back and verifies the version, because H2 would silently accept one between two savepoints. */
     private OptionalLong rollBack() throws IOException {
         OptionalLong saved;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
@@ -123,9 +123,9 @@ public final class H2Folder {
         return OptionalLong.empty();
     }
 
-    /** What H2 finds in the file; nothing if it cannot read it. */
+    /** Returns the store version in the file; empty if H2 cannot read it. */
     private OptionalLong version() {
-        SingleFileStore bytes = new SingleFileStore(new HashMap<>()); // H2 does not close its own after each failure
+        SingleFileStore bytes = new SingleFileStore(new HashMap<>()); // H2 does not always close its own file store on failure
         try {
             bytes.open(file.toString(), true, null);
             try (MVStore store = new MVStore.Builder().fileStore(bytes).open()) {
@@ -139,7 +139,7 @@ public final class H2Folder {
         }
     }
 
-    /** H2 has let go of the file. */
+    /** Called after H2 has released the file. */
     void closed() throws IOException {
         stop.closed();
         if (wasClosed()) {
@@ -147,7 +147,7 @@ public final class H2Folder {
         }
     }
 
-    /** Leaves no database, so that the next opening makes an empty one. */
+    /** Moves the damaged files aside, so that the next open creates an empty database. */
     public void moveDamagedAside(Exception why) throws IOException {
         LOG.warn(
                 "The database in {} cannot be opened ({}); it was moved to {} and is rebuilt from the ledger",
@@ -156,7 +156,7 @@ public final class H2Folder {
                 moveAside(DAMAGED));
     }
 
-    /** Keeps the files for whoever wants to look at them: all that were damaged, of the unclean ones the newest. */
+    /** Preserves the files for inspection. All damaged copies are retained, but only the newest unclean one. */
     private Path moveAside(String kind) throws IOException {
         Path aside = folder.resolve(kind + STAMP.format(lastWritten()) + "-"
                 + UUID.randomUUID().toString().substring(0, 4));
@@ -173,7 +173,7 @@ public final class H2Folder {
         try (DirectoryStream<Path> old = Files.newDirectoryStream(folder, UNCLEAN + "*")) {
             for (Path kept : old) {
                 if (!Files.isDirectory(kept)) {
-                    continue; // somebody packed one
+                    continue; // an operator archived this copy
                 }
                 try (DirectoryStream<Path> files = Files.newDirectoryStream(kept)) {
                     for (Path each : files) {
@@ -185,7 +185,7 @@ public final class H2Folder {
         }
     }
 
-    /** When the damaged files were last written: what tells two of them apart, and needs no clock. */
+    /** Returns the latest modification time of the files, which distinguishes copies without needing a clock. */
     private Instant lastWritten() throws IOException {
         Instant last = Instant.EPOCH;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "engine.*")) {

@@ -14,22 +14,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections of a node to its H2 file. After a kill the file holds whole transactions only, all that were committed
- * some seconds before; or it is empty. Thread-safe.
+ * The connection pool for a node's H2 file. After a crash, the database is either empty or contains only complete
+ * transactions, up to a few seconds before the crash. Thread-safe.
  */
 public final class H2Pool extends HikariDataSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(H2Pool.class);
 
     /**
-     * UTC whatever the machine's zone is; writes go to the file seldom, since only save points are believed; the pool closes
-     * the database, not the JVM's shutdown hook, which would run too early; the engine's few hundred statement texts are
-     * parsed once per connection; the file is not compacted as it is closed, which H2 gets wrong (ADR 0015).
+     * H2 settings. Times are in UTC. Writes are delayed, since only savepoints are trusted. The pool closes the
+     * database, because the JVM shutdown hook would run too early. The engine's few hundred statements are cached per
+     * connection. Compaction on close is disabled because of an H2 bug (ADR 0015).
      */
     private static final String SETTINGS =
             ";TIME ZONE=UTC;DB_CLOSE_ON_EXIT=FALSE;WRITE_DELAY=5000;LOCK_TIMEOUT=10000;QUERY_CACHE_SIZE=256"
                     + ";MAX_COMPACT_TIME=0"
-                    + ";DEFAULT_NULL_ORDERING=HIGH"; // as PostgreSQL has it
+                    + ";DEFAULT_NULL_ORDERING=HIGH"; // same as PostgreSQL
 
     private static final Duration BETWEEN_SAVE_POINTS = Duration.ofSeconds(15);
     private static final int CONNECTIONS = 24;
@@ -49,9 +49,10 @@ public final class H2Pool extends HikariDataSource {
     }
 
     /**
-     * Opens the database in a folder. One that cannot be believed, or does not open, is moved aside, and an empty one is made.
+     * Opens the database in a directory. An untrusted or unreadable database is moved aside and replaced by an empty
+     * one.
      *
-     * @throws IllegalStateException if another process has it, or the folder cannot be used
+     * @throws IllegalStateException if another process uses the database, or the directory is unusable
      */
     public static HikariDataSource open(Path folder) {
         return open(folder, BETWEEN_SAVE_POINTS);
@@ -90,7 +91,7 @@ public final class H2Pool extends HikariDataSource {
         }
     }
 
-    /** An empty database in memory, gone when it is closed. */
+    /** Creates an empty in-memory database that is discarded on close. */
     public static HikariDataSource scratch() {
         return new HikariDataSource(config("jdbc:h2:mem:scratch-" + UUID.randomUUID()
                 + ";TIME ZONE=UTC;QUERY_CACHE_SIZE=256;DEFAULT_NULL_ORDERING=HIGH"));
@@ -121,11 +122,11 @@ public final class H2Pool extends HikariDataSource {
         return savePoints;
     }
 
-    /** The next opening finds all that was committed. Closing it again does nothing. */
+    /** Closes the database, persisting all committed transactions. Idempotent. */
     @Override
     public synchronized void close() {
         if (isClosed()) {
-            return; // the files may be another node's by now
+            return; // another node may own the files by now
         }
         savePoints.close();
         super.close();
@@ -139,11 +140,11 @@ public final class H2Pool extends HikariDataSource {
         }
     }
 
-    /** The pool cannot abort a connection to H2: one that was kept, or borrowed at the last moment, keeps the file open. */
+    /** Shuts H2 down. The pool cannot abort H2 connections, so a leaked or late one would keep the file open. */
     private void shutDown() throws IOException, SQLException {
         first.close();
         if (folder
-                .isInUse()) { // only then: a file that H2 gave up would look whole once it was opened and closed again
+                .isInUse()) { // only if in use: reopening and closing an aborted file would make it look clean
             try (Connection last = connect(folder);
                     Statement statement = last.createStatement()) {
                 statement.execute("shutdown");

@@ -11,24 +11,24 @@ import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
-/** H2's way to files that have a {@link RollbackJournal}. Public because H2 makes its instances. */
+/** An H2 file system for files with a {@link RollbackJournal}. Public because H2 instantiates it. */
 public final class JournaledPath extends FilePathWrapper {
 
     private static final String SCHEME = "journaled";
 
-    /** H2 passes nothing but a name to whoever opens a file for it. */
+    /** Static, because H2 passes only a file name when it opens a file. */
     private static final Map<Path, Journaled> FILES = new ConcurrentHashMap<>();
 
     static {
         FilePath.register(new JournaledPath());
     }
 
-    /** A file whose writes pass a journal. */
+    /** A file whose writes are journalled. */
     static final class Journaled implements AutoCloseable {
 
         private final Path file;
         private final RollbackJournal journal;
-        /** The one that H2 has: closing a second one would end its lock (POSIX). */
+        /** H2's own channel. Closing a second channel would release its POSIX lock. */
         private volatile FileChannel channel;
 
         private volatile boolean reopened;
@@ -46,7 +46,7 @@ public final class JournaledPath extends FilePathWrapper {
             return channel;
         }
 
-        /** Whether H2 gave the file up and opened it again, torn as it may have been. */
+        /** Returns whether H2 aborted and reopened the file, which may be inconsistent. */
         boolean wasReopened() {
             return reopened;
         }
@@ -59,14 +59,14 @@ public final class JournaledPath extends FilePathWrapper {
         }
     }
 
-    /** @param file its real path, which H2 has not opened yet */
+    /** @param file the real path of a file that H2 has not opened yet */
     static Journaled of(Path file, RollbackJournal journal) {
         Journaled journaled = new Journaled(file, journal);
         FILES.put(file, journaled);
         return journaled;
     }
 
-    /** What to call a file before H2. */
+    /** Returns the path to pass to H2. */
     static String name(Path file) {
         return SCHEME + ":" + file.toAbsolutePath();
     }

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a file back, byte for byte, to its last <i>save point</i>. Before bytes that the file had then are overwritten or
- * cut off, they stand in the journal, on the disk; what was appended since needs no note.
+ * Restores a file, byte for byte, to its last savepoint. The original bytes are synced to the journal before they are
+ * overwritten or truncated. Appended bytes need no journal entry.
  *
- * <p>The journal is a row of records: a position (8 bytes), a length (4), so many bytes, and the CRC-32C (4) of all three.
- * The first record has the file's length for its position and the save point's number for its bytes. Thread-safe.
+ * <p>Each journal record consists of a position (8 bytes), a length (4), the data, and a CRC-32C (4) of all three. In
+ * the first record, the position is the file's length and the data is the savepoint number. Thread-safe.
  */
 final class RollbackJournal implements AutoCloseable {
 
@@ -35,21 +35,21 @@ final class RollbackJournal implements AutoCloseable {
 
     private final Path path;
     private final BitSet noted = new BitSet();
-    /** {@code null} while there is no save point. */
+    /** {@code null} while there is no savepoint. */
     private FileChannel journal;
 
     private long length;
     private boolean changed = true;
 
-    /** There is no save point yet; a journal that lies there stays until the first one. */
+    /** Starts without a savepoint. An existing journal file is left in place until the first one. */
     RollbackJournal(Path path) {
         this.path = path;
     }
 
     /**
-     * Makes what the file holds now the save point. A crash meanwhile leaves this one or the last.
+     * Atomically makes the file's current content the savepoint.
      *
-     * @param number what {@link #rollBack} will answer
+     * @param number the value that {@link #rollBack} will return
      */
     synchronized void save(FileChannel file, long number) throws IOException {
         file.force(true);
@@ -71,7 +71,7 @@ final class RollbackJournal implements AutoCloseable {
         changed = journal == null;
     }
 
-    /** Whether the file was written since the save point, or there is none. */
+    /** Returns whether the file was written since the savepoint, or there is no savepoint. */
     synchronized boolean isBehind() {
         return changed;
     }
@@ -106,7 +106,9 @@ final class RollbackJournal implements AutoCloseable {
         }
     }
 
-    /** A full disk need not stop a write that takes no more room; but no journal may be left that lacks it. */
+    /**
+     * Deletes the journal, so that an in-place write can proceed on a full disk without leaving an incomplete journal.
+     */
     private void giveUp(IOException why) throws IOException {
         delete();
         LOG.warn(
@@ -116,14 +118,14 @@ final class RollbackJournal implements AutoCloseable {
                 why.toString());
     }
 
-    /** There is no save point from now on, also after a crash. */
+    /** Durably discards the savepoint. */
     synchronized void delete() throws IOException {
         Files.deleteIfExists(path);
         CleanStop.sync(path.getParent());
         close();
     }
 
-    /** Each is on the disk before the next is begun, so only the last one can be torn. */
+    /** Appends and syncs a record, so only the last record can be torn. */
     private static void append(FileChannel journal, long position, ByteBuffer bytes) throws IOException {
         ByteBuffer record = ByteBuffer.allocate(HEAD + bytes.remaining() + Integer.BYTES);
         record.putLong(position).putInt(bytes.remaining()).put(bytes);
@@ -133,9 +135,9 @@ final class RollbackJournal implements AutoCloseable {
     }
 
     /**
-     * Brings the file back to the save point of a journal. A crash meanwhile does no harm: it is done again.
+     * Restores the file to the journal's savepoint. Safe to repeat after a crash.
      *
-     * @return the save point's number; nothing if there is no journal, or it is damaged
+     * @return the savepoint number; empty if the journal is missing or corrupt
      */
     static OptionalLong rollBack(Path path, FileChannel file) throws IOException {
         if (Files.notExists(path)) {
@@ -159,14 +161,14 @@ final class RollbackJournal implements AutoCloseable {
         }
     }
 
-    /** Whether what is left can be one record that was being written; its bytes in the file were not touched then. */
+    /** Returns whether the remainder may be one torn record. If so, its range in the file is still unchanged. */
     private static boolean isTornEnd(FileChannel journal, long at) throws IOException {
         long left = journal.size() - at - HEAD - Integer.BYTES;
         int said = left <= 0 ? 0 : read(journal, at, HEAD).getInt(Long.BYTES);
         return left <= (said > 0 && said <= MOST_BLOCKS * BLOCK ? said : MOST_BLOCKS * BLOCK);
     }
 
-    /** @return without its checksum; {@code null} if no whole one stands there */
+    /** @return the record without its checksum; {@code null} if it is incomplete or corrupt */
     private static ByteBuffer record(FileChannel journal, long at) throws IOException {
         long room = journal.size() - at - HEAD - Integer.BYTES;
         int size = room <= 0 ? 0 : read(journal, at, HEAD).getInt(Long.BYTES);
@@ -199,7 +201,7 @@ final class RollbackJournal implements AutoCloseable {
         }
     }
 
-    /** The journal stays, so the file must not be written any more. */
+    /** Leaves the journal on disk, so the file must not be written afterwards. */
     @Override
     public synchronized void close() throws IOException {
         FileChannel open = journal;

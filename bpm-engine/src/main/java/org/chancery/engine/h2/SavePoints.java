@@ -16,17 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Now and then, on a thread of its own, makes the file whole and has its journal keep that: while nobody writes, all tables
- * reach the file as they are at one moment. A save point's number is the version of H2's store.
+ * Creates savepoints periodically on its own thread. It pauses writers, flushes all tables in a consistent state and
+ * records that state in the journal. The savepoint number is the version of H2's store.
  */
 final class SavePoints implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SavePoints.class);
 
-    /** How long writers are held up at most for those before them. */
+    /** Maximum time that new writers are blocked while active ones finish. */
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-    /** Of one opening: H2 opens a file again that it has given up, torn as it is, and that gets no save point. */
+    /**
+     * The originally opened store. If H2 aborts and reopens the file, it may be inconsistent and gets no savepoints.
+     */
     private final Store store;
 
     private final JournaledPath.Journaled file;
@@ -65,20 +67,20 @@ final class SavePoints implements AutoCloseable {
         }
     }
 
-    /** @return whether the save point now has all that was committed before */
+    /** @return whether the savepoint now includes all earlier commits */
     synchronized boolean take() throws IOException, InterruptedException {
         MVStore versions = store.getMvStore();
         versions.commit();
         if (!file.journal().isBehind()) {
             return true;
         }
-        versions.sync(); // most of the work is done before anybody waits
+        versions.sync(); // do most of the I/O before pausing writers
         if (!writers.pause(PATIENCE)) {
             return false;
         }
         try {
             if (store.getTransactionStore().getOpenTransactions().stream().anyMatch(Transaction::hasChanges)) {
-                return false; // a connection beside the pool
+                return false; // a connection outside the pool is writing
             }
             versions.commit();
             failure = null;
@@ -92,10 +94,10 @@ final class SavePoints implements AutoCloseable {
         return true;
     }
 
-    /** H2 has written all that it had begun, and waits. It would give the file up for an exception. */
+    /** Runs while H2 is flushed and idle. Must not throw, or H2 would abort the file. */
     private void save(long version) {
         try {
-            if (store.getMvStore().getPanicException() == null) { // or the file lacks this version
+            if (store.getMvStore().getPanicException() == null) { // otherwise the file lacks this version
                 file.journal().save(file.channel(), version);
             }
         } catch (IOException e) {
@@ -103,7 +105,7 @@ final class SavePoints implements AutoCloseable {
         }
     }
 
-    /** The thread is never interrupted: the file would be closed for everybody. */
+    /** Stops the thread without interrupting it, because an interrupt would close the shared file channel. */
     @Override
     public void close() {
         stop.countDown();

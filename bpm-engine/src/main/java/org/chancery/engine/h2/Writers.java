@@ -12,28 +12,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The borrowed connections that may change something, and a pause in which there is none. A connection is a writer from
- * its first statement that is not a prepared, plain query until it is given back; those that read are never held up.
- * Thread-safe.
+ * Tracks the borrowed connections that may write, and can pause them. A connection counts as a writer from its first
+ * statement other than a plain prepared query until it is returned to the pool. Readers are never blocked. Thread-safe.
  */
 final class Writers {
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    /** Fair: whoever comes after a pause was asked for waits behind it. */
+    /** Fair, so that new writers queue behind a pending pause. */
     private final Semaphore places = new Semaphore(ALL, true);
 
-    /** To be used in the place of a connection that was just borrowed. */
+    /** Wraps a newly borrowed connection. */
     Connection watch(Connection borrowed) {
         return (Connection) Proxy.newProxyInstance(
                 Writers.class.getClassLoader(), new Class<?>[] {Connection.class}, new Watched(borrowed));
     }
 
     /**
-     * Lets no writer begin until {@link #resume}.
+     * Blocks new writers until {@link #resume}.
      *
-     * @param patience for those that have begun: one of them may wait for one that has not
-     * @return whether there is a pause
+     * @param patience the maximum wait for active writers, which may themselves be waiting for a blocked one
+     * @return whether writers are paused
      */
     boolean pause(Duration patience) throws InterruptedException {
         return places.tryAcquire(ALL, patience.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,5 +1,5 @@
 /**
- * An H2 database in a file that can be believed after a kill: H2 alone leaves some tables as before a transaction and
- * others as after it (ADR 0015). Knows nothing of the ledger, which has whatever is lost here.
+ * Makes a file-based H2 database crash-consistent. On its own, H2 may persist a transaction in some tables but not in
+ * others (ADR 0015). This package is independent of the ledger, from which lost transactions are replayed.
  */
 package org.chancery.engine.h2;

@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** SHA-256 (FIPS 180-4) and its HMAC (RFC 2104): 32 bytes each, of texts in UTF-8. For any thread. */
+/** SHA-256 (FIPS 180-4) and its HMAC (RFC 2104). Results are 32 bytes; strings are encoded as UTF-8. Thread-safe. */
 public final class Sha256 {
 
     private static final String HMAC = "HmacSHA256";
@@ -22,7 +22,7 @@ public final class Sha256 {
         return of(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** A new one, for content that comes in parts. */
+    /** Returns a new digest for incremental hashing. */
     public static MessageDigest digest() {
         try {
             return MessageDigest.getInstance("SHA-256");

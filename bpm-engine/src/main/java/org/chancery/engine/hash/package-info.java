@@ -1,2 +1,2 @@
-/** The one hash function of the engine. It knows nothing else, so that every package can use it. */
+/** The engine's hash function. It has no dependencies, so every package can use it. */
 package org.chancery.engine.hash;

@@ -35,7 +35,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.chancery.ledger.Receipt;
 
-/** The face of households: each call checks who may, and keeps what it changes with its record in one transaction. */
+/** Manages households. Each call is authorised, and commits its changes and its record in one transaction. */
 public final class HouseholdDesk implements Households {
 
     private static final int SALT_LENGTH = 16;
@@ -48,7 +48,7 @@ public final class HouseholdDesk implements Households {
     private final TenancyErasing erasing;
     private final SecureRandom random = new SecureRandom();
 
-    /** @param opening opens a leaf's private part */
+    /** @param opening decrypts a leaf's private part */
     public HouseholdDesk(
             Transactions transactions,
             PersonKeys keys,
@@ -63,7 +63,7 @@ public final class HouseholdDesk implements Households {
         this.erasing = new TenancyErasing(transactions, this.keys, clock);
     }
 
-    /** For the leader's rounds. */
+    /** Resumes unfinished erasures. Runs as a background task on the leader. */
     public void finishErasures() {
         erasing.resume(ledger);
     }
@@ -212,12 +212,12 @@ public final class HouseholdDesk implements Households {
                 .flatMap(ledger::find)
                 .map(committed -> ledger.leaf(committed.index()))
                 .orElseThrow(() -> new NotFound("certificate", erasureId));
-        byte[] ofNoCase = {}; // such a record keeps the seed of its salts itself
+        byte[] ofNoCase = {}; // a record without a case stores its own salt seed
         return ledger.receipt(leaf.index())
                 .with(CommittedValues.of(leaf, opening.apply(leaf).orElseThrow(), ofNoCase));
     }
 
-    /** One at a time: a device's first tenancy has no row that could be locked. */
+    /** Synchronised, because a device's first tenancy has no row to lock. */
     private synchronized void act(Actor actor, Consumer<Connection> change) {
         Acting.as(
                 actor,

@@ -10,7 +10,7 @@ import org.chancery.engine.erasure.CarryingOut;
 import org.chancery.engine.identity.ActId;
 import org.chancery.ledger.PersonKeys;
 
-/** Carries out the erasures of tenancies. */
+/** Executes tenancy erasures. */
 final class TenancyErasing extends CarryingOut<Erasure> {
 
     private final Transactions transactions;
@@ -33,7 +33,7 @@ final class TenancyErasing extends CarryingOut<Erasure> {
         return transactions.run(connection -> new TenancyErasureTable(connection).byId(id));
     }
 
-    /** No case leads to the record that is the certificate: so its id is chosen first, and kept. */
+    /** Chooses and stores the id of the certificate record up front, because it cannot be found through a case. */
     @Override
     protected void carryOut(Erasure erasure) {
         PersonKeys.Purge purge = keys.erase(erasure.device(), erasure.tenancy());

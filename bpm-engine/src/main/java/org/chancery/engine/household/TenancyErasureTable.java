@@ -15,10 +15,10 @@ import org.chancery.engine.casefile.ErasureTable;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.ledger.PersonKeys;
 
-/** The erasures of tenancies, within one transaction. */
+/** Stores tenancy erasures. Scoped to one transaction. */
 record TenancyErasureTable(Connection connection) {
 
-    /** @param salt under which its records name persons and the key */
+    /** @param salt the salt for the pseudonyms of persons and of the key in the erasure's records */
     void requested(String id, String device, int tenancy, Ground ground, String by, Instant at, byte[] salt) {
         Sql.change(
                 connection,
@@ -48,7 +48,7 @@ record TenancyErasureTable(Connection connection) {
                 id);
     }
 
-    /** @param record the one that tells so */
+    /** @param record the id of the record that documents the erasure */
     void erased(String id, Instant at, PersonKeys.Purge purge, UUID record) {
         Sql.change(
                 connection,
@@ -66,7 +66,7 @@ record TenancyErasureTable(Connection connection) {
         return some("ID_ = ?", id).stream().findFirst();
     }
 
-    /** Those of this device that were not declined: one of a tenancy at most. */
+    /** Returns the device's erasures that were not declined; at most one per tenancy. */
     List<Erasure> standing(String device) {
         return some("DEVICE_ = ? and STATE_ <> 'DECLINED'", device);
     }
@@ -84,7 +84,7 @@ record TenancyErasureTable(Connection connection) {
                 .getFirst();
     }
 
-    /** The newest record that tells of it as carried out. */
+    /** Returns the id of the latest record that documents the completed erasure. */
     Optional<UUID> record(String id) {
         return Sql.ask(
                         connection,

@@ -13,10 +13,10 @@ import org.chancery.engine.HouseholdKeys.Key;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.ledger.PersonKeys;
 
-/** The keys of tenancies, among those of persons. It remembers which tenancy began last, and never a key. Thread-safe. */
+/** Manages tenancy keys in the subject key store. Caches each device's latest tenancy, but never a key. Thread-safe. */
 final class TenancyKeys {
 
-    /** @param last by device, of those that have had more than one household */
+    /** @param last the latest tenancy of each device that has had more than one household */
     private record Begun(int rows, Map<String, Integer> last) {}
 
     private final Transactions transactions;
@@ -28,7 +28,7 @@ final class TenancyKeys {
         this.keys = keys;
     }
 
-    /** No person's id has a space. */
+    /** Cannot collide with a person id, which never contains a space. */
     static String name(String device, int tenancy) {
         return "household " + tenancy + " " + device;
     }
@@ -72,15 +72,15 @@ final class TenancyKeys {
             if (names.stream().noneMatch(keys::erased)) {
                 throw refused;
             }
-            return present(devices, last); // one was erased just now, and is passed over this time
+            return present(devices, last); // a key was erased concurrently; the retry skips it
         }
     }
 
     /**
-     * Whoever erases the present tenancy has begun the next. This database may not know yet, or no longer: it is behind,
-     * or comes from a backup that is older than the keys.
+     * Returns the current tenancy, skipping erased ones. Erasing the current tenancy starts the next, but this database
+     * may lag or come from a backup that is older than the keys.
      *
-     * @param last the one that began last, as far as it knows
+     * @param last the latest tenancy according to the database
      */
     int present(String device, int last) {
         int tenancy = last;

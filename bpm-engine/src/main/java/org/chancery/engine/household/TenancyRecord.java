@@ -9,9 +9,9 @@ import org.chancery.engine.gate.Digests;
 import org.chancery.engine.gate.Transition;
 
 /**
- * What the record of the running transaction tells of tenancies, by transitions of no case. Each commits to {@code device}
- * and {@code tenancy} under salts of its own, so that nobody learns where somebody moved, nor that two records are about
- * one device. Those of an erasure tell what {@code erasure.ErasureRecord} does, with names that hold for this erasure alone.
+ * Adds tenancy events to the current transaction's record, as transitions without a case. Each commits to
+ * {@code device} and {@code tenancy} with its own salts, so records neither reveal a move nor link to the same device.
+ * Erasure events have the same content as those of a person's erasure, with pseudonyms specific to the erasure.
  */
 record TenancyRecord(Connection connection, Instant at) {
 
@@ -19,7 +19,7 @@ record TenancyRecord(Connection connection, Instant at) {
         add(about("tenancy-begun", device, tenancy));
     }
 
-    /** Tells of an erasure as its row has it now. */
+    /** Records the current state of an erasure. */
     void tell(String erasureId) {
         TenancyErasureTable table = new TenancyErasureTable(connection);
         Erasure erasure = table.byId(erasureId).orElseThrow();

@@ -9,19 +9,19 @@ import java.util.TreeMap;
 import org.chancery.engine.Devices;
 import org.chancery.engine.casefile.Sql;
 
-/** The tenancies that have begun after devices' first, within one transaction. */
+/** Stores each device's tenancies after the first. Scoped to one transaction. */
 record TenancyTable(Connection connection) {
 
     static final int FIRST = 1;
 
-    /** Whether it is enrolled, or ever was. */
+    /** Returns whether the device was ever enrolled. */
     boolean knows(String device) {
         return Devices.ID.matcher(device).matches()
                 && !Sql.ask(connection, "select ID_ from CH_DEVICE where ID_ = ?", row -> true, device)
                         .isEmpty();
     }
 
-    /** When each began, by number. */
+    /** Returns the start time of each tenancy, by number. */
     SortedMap<Integer, Instant> of(String device) {
         SortedMap<Integer, Instant> begun = new TreeMap<>();
         Sql.ask(
@@ -33,19 +33,19 @@ record TenancyTable(Connection connection) {
         return begun;
     }
 
-    /** The one that began last. */
+    /** Returns the number of the latest tenancy. */
     int last(String device) {
         SortedMap<Integer, Instant> begun = of(device);
         return begun.isEmpty() ? FIRST : begun.lastKey();
     }
 
-    /** Rows are only ever added: as long as this stays the same, so do they. */
+    /** Returns the row count. The table is append-only, so an unchanged count means unchanged rows. */
     int count() {
         return Sql.ask(connection, "select count(*) from CH_TENANCY", row -> row.getInt(1))
                 .getFirst();
     }
 
-    /** Device and number of each. */
+    /** Returns the device and number of every tenancy. */
     List<Map.Entry<String, Integer>> all() {
         return Sql.ask(
                 connection,

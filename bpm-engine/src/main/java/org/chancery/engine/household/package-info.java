@@ -1,2 +1,2 @@
-/** The households that devices have had: their keys, their moves and their erasure (ADR 0056). */
+/** The successive households (tenancies) of devices: keys, moves and erasure (ADR 0056). */
 package org.chancery.engine.household;

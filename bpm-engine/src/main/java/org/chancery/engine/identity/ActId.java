@@ -5,9 +5,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The id under which an act is known before it is done: the first record that it commits on this thread carries it.
- * Whoever lost the answer finds out by it whether the act took effect. Transactions that are refused use it up no more
- * than those that change nothing.
+ * The preassigned id of the command running on this thread. The command's first record carries it, so a caller that
+ * lost the response can check whether the command took effect. Rejected and read-only transactions do not consume the
+ * id.
  */
 public final class ActId {
 
@@ -20,7 +20,7 @@ public final class ActId {
         this.id = id;
     }
 
-    /** Runs an act under an id that no record carries yet; or a part of the act that runs under it already. */
+    /** Runs a command with an unused id. May be nested in a command that has the same id. */
     public static <T> T under(UUID id, Supplier<T> act) {
         if (next().filter(id::equals).isPresent()) {
             return act.get();
@@ -33,12 +33,12 @@ public final class ActId {
         }
     }
 
-    /** The id for the next record of this thread's act; empty if the record needs a new one. */
+    /** Returns the id for the command's next record; empty if the record needs a new id. */
     public static Optional<UUID> next() {
         return Optional.ofNullable(CURRENT.get()).filter(act -> !act.used).map(act -> act.id);
     }
 
-    /** The log holds a record of this id: whatever the act commits besides gets one of its own. */
+    /** Marks the id as used, so further records of the command get their own ids. */
     public static void committed(UUID record) {
         ActId act = CURRENT.get();
         if (act != null && act.id.equals(record)) {

@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 import org.chancery.engine.Actor;
 
 /**
- * Who acts on the current thread. Every way into the engine enters through {@link #as}; the duty guard and the gate
- * read {@link #current()}. Absent means the engine itself acts: a timer, a job, its own start.
+ * Holds the actor of the current thread. Every entry point into the engine calls {@link #as}; task authorisation and
+ * the gate read {@link #current()}. No actor means that the engine itself acts, as in timers, jobs and startup.
  */
 public final class Acting {
 

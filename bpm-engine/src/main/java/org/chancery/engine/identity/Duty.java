@@ -10,11 +10,11 @@ import org.operaton.bpm.engine.task.IdentityLink;
 import org.operaton.bpm.engine.task.IdentityLinkType;
 
 /**
- * Whose a task is.
+ * The candidates and assignee of a task.
  *
- * @param groups departments it is offered to
- * @param persons person ids it is offered to
- * @param holder person id of whoever holds it
+ * @param groups the candidate departments
+ * @param persons the candidate person ids
+ * @param holder the assignee's person id
  */
 public record Duty(Set<String> groups, Set<String> persons, Optional<String> holder) {
 
@@ -23,7 +23,7 @@ public record Duty(Set<String> groups, Set<String> persons, Optional<String> hol
         persons = Set.copyOf(persons);
     }
 
-    /** @param holder person id, or null as the engine writes 'nobody' */
+    /** @param holder the assignee's person id, or {@code null} if the task is unassigned */
     public static Duty of(Collection<? extends IdentityLink> links, String holder) {
         Set<String> groups = new TreeSet<>();
         Set<String> persons = new TreeSet<>();
@@ -39,17 +39,17 @@ public record Duty(Set<String> groups, Set<String> persons, Optional<String> hol
         return new Duty(groups, persons, Optional.ofNullable(holder));
     }
 
-    /** The department it belongs to; empty if it falls to a person. */
+    /** Returns the responsible department; empty if the task is for a person. */
     public String group() {
         return groups.stream().sorted().findFirst().orElse("");
     }
 
     /**
-     * Whether it falls to a department this person belongs to and acts for, or, if it is offered to none, to this
-     * person by name. By name a task falls to its case's applicant alone, and who that is says the case's file: the
-     * engine's own assignment follows a variable, which is no proof.
+     * Returns whether the actor works in a candidate department or, if there is none, is named by the task. A named
+     * person must also be the applicant stored in the case, because the engine's assignment comes from an untrusted
+     * variable.
      *
-     * @param applicant person id of the case's applicant; empty if the task belongs to no case
+     * @param applicant the person id of the case's applicant; empty if the task has no case
      */
     public boolean fallsTo(Actor actor, Optional<String> applicant) {
         if (!groups.isEmpty()) {
@@ -64,22 +64,21 @@ public record Duty(Set<String> groups, Set<String> persons, Optional<String> hol
     }
 
     /**
-     * The departments this person works in: of the groups they belong to, those of the organisation they act for. Who
-     * was lent to another organisation's group has no duty there, and sees none of its cases.
+     * Returns the actor's groups within the organisation they act for. Membership of another organisation's group gives
+     * no access to its tasks or cases.
      */
     public static Set<String> departments(Actor actor) {
         return actor.groups().stream().filter(group -> actsFor(actor, group)).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The group of workers of the organisation that this person acts for: {@code it-worker}. */
+    /** Returns the worker group of the actor's organisation, such as {@code it-worker}. */
     public static String workers(Actor actor) {
         return actor.organisation() + "-worker";
     }
 
     /**
-     * Whether something named like this is the organisation's that the person acts for. A group of clerks, a topic of
-     * work outside and a worker's message are an organisation's code, or begin with it: {@code amr},
-     * {@code amr-licences}.
+     * Returns whether the name belongs to the actor's organisation. Names of clerk groups, external task topics and
+     * worker messages equal or start with the organisation code: {@code amr}, {@code amr-licences}.
      */
     public static boolean actsFor(Actor actor, String name) {
         return name.equals(actor.organisation()) || name.startsWith(actor.organisation() + "-");

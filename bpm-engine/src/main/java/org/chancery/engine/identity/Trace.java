@@ -10,19 +10,19 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * The trace on whose behalf the current thread works (W3C Trace Context). Its id stands in every log line of the request,
- * on whatever node, and one line beside it names each record that the request made. It never enters a record: the log is
- * public for ever, and whoever sent the id could find their own request there, or that of somebody else.
+ * The trace of the current thread (W3C Trace Context). Its id appears in every log line of the request, on every node,
+ * and each record that the request commits is logged with it. The id is never written to a record: the ledger is
+ * permanently public, and anyone who knows the id could find the request there.
  */
 public final class Trace {
 
-    /** Under which the id stands in the logging context: 32 hex digits. */
+    /** The MDC key of the trace id, which has 32 hex digits. */
     public static final String KEY = "traceId";
 
-    /** The header in which an answer names the leaves that its request made: {@code 41}, or {@code east=7} of a shard. */
+    /** The response header that lists the leaves a request appended: {@code 41}, or {@code east=7} for a shard. */
     public static final String LEAF = "Chancery-Leaf";
 
-    /** Has a name of its own, since an operator may want these lines elsewhere, or not at all. */
+    /** A separate logger, so that operators can redirect or disable these lines. */
     private static final Logger LOG = LoggerFactory.getLogger("org.chancery.trace");
 
     private static final ThreadLocal<Consumer<Committed>> LISTENER = new ThreadLocal<>();
@@ -30,9 +30,9 @@ public final class Trace {
     private Trace() {}
 
     /**
-     * Begins the work for a trace on this thread; {@link #end} must follow.
+     * Starts a trace on this thread; {@link #end} must follow.
      *
-     * @param recorded told of each record that it commits on this thread
+     * @param recorded called for each record committed on this thread
      */
     public static void begin(String id, Consumer<Committed> recorded) {
         MDC.put(KEY, id);
@@ -44,7 +44,7 @@ public final class Trace {
         LISTENER.remove();
     }
 
-    /** Does what another node asked for, on behalf of the same trace, if there is one. */
+    /** Runs a request from another node under its trace, if it has one. */
     public static <T> T of(Optional<String> id, Supplier<T> work) {
         if (id.isEmpty()) {
             return work.get();
@@ -61,7 +61,7 @@ public final class Trace {
         return Optional.ofNullable(MDC.get(KEY));
     }
 
-    /** Notes that a record stands in the log; nothing if the thread works for no trace, as timers do. */
+    /** Logs a committed record. Does nothing if the thread has no trace, as with timers. */
     public static void recorded(Committed leaf) {
         if (current().isEmpty()) {
             return;

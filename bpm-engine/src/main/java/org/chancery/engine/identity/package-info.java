@@ -1,2 +1,2 @@
-/** Who acts, and whose a task is. */
+/** The current actor and task assignments. */
 package org.chancery.engine.identity;

@@ -16,8 +16,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * What a column holds, the same on H2 and PostgreSQL. Each kind has one Java form in images: {@code String},
- * {@code Long}, {@code Boolean}, {@code Double}, {@code Long} (microseconds since 1970, UTC) or {@code byte[]}.
+ * A column type that behaves the same on H2 and PostgreSQL. Each has one Java type in row images: {@code String},
+ * {@code Long}, {@code Boolean}, {@code Double}, {@code Long} (microseconds since the epoch) or {@code byte[]}.
  */
 public enum ColumnKind {
     TEXT(Types.VARCHAR),
@@ -36,8 +36,8 @@ public enum ColumnKind {
     }
 
     /**
-     * @param typeName the type as {@code information_schema.columns.data_type} names it
-     * @throws IllegalStateException if images cannot hold such a column
+     * @param typeName the value of {@code information_schema.columns.data_type}
+     * @throws IllegalStateException if row images do not support the type
      */
     static ColumnKind of(String table, String column, String typeName) {
         return switch (typeName.toLowerCase(Locale.ROOT)) {
@@ -53,7 +53,7 @@ public enum ColumnKind {
         };
     }
 
-    /** Brings what a caller bound to a statement into this kind's Java form; {@code null} stays {@code null}. */
+    /** Converts a bound parameter to this kind's Java type; {@code null} stays {@code null}. */
     public Object normalise(Object value) {
         if (value == null) {
             return null;
@@ -68,7 +68,7 @@ public enum ColumnKind {
         };
     }
 
-    /** Reads a value in this kind's Java form; {@code null} for SQL NULL. */
+    /** Reads a value as this kind's Java type; {@code null} for SQL NULL. */
     public Object read(ResultSet row, int column) throws SQLException {
         Object value = switch (this) {
             case TEXT -> row.getString(column);
@@ -81,7 +81,7 @@ public enum ColumnKind {
         return row.wasNull() ? null : value;
     }
 
-    /** Binds a value that is in this kind's Java form. */
+    /** Binds a value of this kind's Java type. */
     public void bind(PreparedStatement statement, int index, Object value) throws SQLException {
         if (value == null) {
             statement.setNull(index, jdbcType);
@@ -97,7 +97,7 @@ public enum ColumnKind {
         }
     }
 
-    /** A value in this kind's Java form as people read it. */
+    /** Formats a value of this kind's Java type for display. */
     public String show(Object value) {
         if (value == null) {
             return "null";

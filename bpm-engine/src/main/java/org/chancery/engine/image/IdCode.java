@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Ids in few bytes. The engine's are time-based (RFC 9562 §5.1), so most ids of one record differ from each other only
- * by when they were drawn: each is written as the number of its lower half, which names the generator, and the
- * difference of its time, in 100 ns, to the newest id so far or to the one before, whichever is shorter. Other ids
- * stand as they are.
+ * Encodes UUIDs compactly. The engine's ids are time-based (RFC 9562 §5.1), so most ids in a record differ only in
+ * their timestamp. Each is written as a generator index (for its lower half) and a time delta, in 100 ns, from the
+ * newest or the previous id, whichever is closer. Other ids are written in full.
  *
- * <p>Writer and reader each keep one for a record and let it see the same ids in the same order.
+ * <p>Stateful: writer and reader each use one instance per record and must process the same ids in the same order.
  */
 final class IdCode {
 
@@ -31,13 +30,13 @@ final class IdCode {
     private long newest;
     private long last;
 
-    /** @param baseMicros the record's time, microseconds since 1970 UTC */
+    /** @param baseMicros the record's time in microseconds since the epoch */
     IdCode(long baseMicros) {
         newest = baseMicros * TICKS_PER_MICRO + EPOCH_TICKS;
         last = newest;
     }
 
-    /** Whether the text has, from this index to its end, an id in canonical lower case: only that comes back unchanged. */
+    /** Returns whether the text ends, from this index, with a canonical lower-case UUID. Only that form round-trips. */
     static boolean isId(String text, int from) {
         for (int i = 0; i < TEXT_LENGTH; i++) {
             char c = text.charAt(from + i);
@@ -96,7 +95,7 @@ final class IdCode {
         return id.version() == 1 && id.variant() == 2 && high(id.timestamp()) == id.getMostSignificantBits();
     }
 
-    /** The upper half of a time-based id: low, middle and high bits of its time, the version between the last two. */
+    /** Returns the upper half of a time-based UUID: low time bits, middle bits, version, high bits. */
     private static long high(long time) {
         return time << 32 | (time >>> 16 & 0xFFFF0000L) | 0x1000L | time >>> 48 & 0x0FFFL;
     }

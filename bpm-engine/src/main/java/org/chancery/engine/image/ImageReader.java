@@ -6,14 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Reads what {@link ImageWriter} wrote.
- *
- * <p>Bytes that it did not write end in {@link IllegalArgumentException}.
- */
+/** Reads the output of {@link ImageWriter}. Malformed input causes an {@link IllegalArgumentException}. */
 public final class ImageReader {
 
-    /** Ids in a row at a text's end; {@link ImageWriter} stops long before, and each needs the stack. */
+    /** Limits recursion on consecutive ids at the end of a string. {@link ImageWriter} stays well below it. */
     private static final int MAX_IDS = 500;
 
     private final ByteBuffer in;
@@ -109,7 +105,7 @@ public final class ImageReader {
         return base + signed();
     }
 
-    /** A number of either sign, zigzag. */
+    /** Reads a zigzag-encoded signed number. */
     long signed() {
         long zigzag = number();
         return (zigzag >>> 1) ^ -(zigzag & 1);
@@ -119,7 +115,7 @@ public final class ImageReader {
         return in.getLong();
     }
 
-    /** A text or {@code null}. */
+    /** Reads a string or {@code null}. */
     public String text() {
         return text(0);
     }

@@ -8,20 +8,20 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Writes values and row images as few bytes: columns by number, times as differences to the record's time, ids as
- * {@link IdCode} says, and a text that was written before as its number. {@link ImageReader} reads it back.
+ * Encodes values and row images compactly: columns by index, times as deltas from the record's time, ids with
+ * {@link IdCode}, and repeated strings as back references. {@link ImageReader} decodes them.
  */
 public final class ImageWriter {
 
     static final int NULL = 0;
-    /** An id. */
+    /** Tag for an id. */
     static final int ID = 1;
-    /** A text that ends in an id, as the engine names visits and definitions: what stands before it, then the id. */
+    /** Tag for a prefix followed by an id, as in activity instance and definition ids. */
     static final int ENDING_IN_ID = 2;
-    /** From here on odd numbers are new texts by their length, even ones texts that were written before. */
+    /** From this tag on, odd tags give the length of a new string and even tags refer to an earlier one. */
     static final int TEXTS = 3;
 
-    /** Ids in a row at a text's end that are written as such; what stands before them is written as it is. */
+    /** Maximum number of consecutive trailing ids to compress. The rest of the string is written literally. */
     private static final int MAX_IDS = 100;
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream(1024);
@@ -29,7 +29,7 @@ public final class ImageWriter {
     private final IdCode ids;
     private final long baseMicros;
 
-    /** @param baseMicros the record's time, microseconds since 1970 UTC */
+    /** @param baseMicros the record's time in microseconds since the epoch */
     public ImageWriter(long baseMicros) {
         this.baseMicros = baseMicros;
         this.ids = new IdCode(baseMicros);
@@ -109,7 +109,7 @@ public final class ImageWriter {
         }
     }
 
-    /** A text or {@code null}. */
+    /** Writes a string or {@code null}. */
     public ImageWriter text(String value) {
         text(value, 0);
         return this;
@@ -137,12 +137,12 @@ public final class ImageWriter {
         }
     }
 
-    /** A number of either sign, zigzag. */
+    /** Writes a zigzag-encoded signed number. */
     void signed(long value) {
         number((value << 1) ^ (value >> 63));
     }
 
-    /** An unsigned number, 7 bits a byte, lowest first. */
+    /** Writes an unsigned number, 7 bits per byte, least significant first. */
     public ImageWriter number(long value) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {

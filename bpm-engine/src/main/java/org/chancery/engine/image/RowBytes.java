@@ -7,26 +7,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * Rows and keys as bytes. Two rows have the same bytes exactly if the audit finds no difference between them, so hashes
- * of the engine's state are taken over these, on any database product.
+ * Encodes rows and keys canonically. Two rows have equal bytes exactly when the audit considers them equal, so state
+ * hashes use this encoding on every database.
  *
- * <p>A row: its columns in their table's order; each a zero byte for NULL, or a one and the value. Texts (UTF-8) and bytes
- * begin with their length (four bytes), numbers and times (microseconds since 1970 UTC) have eight bytes, all big-endian.
- * Columns that later versions added are left out at the end while they are NULL: adding one changes no hash.
+ * <p>Columns are written in table order: a zero byte for NULL, or a one followed by the value. Strings (UTF-8) and byte
+ * arrays have a four-byte length prefix; numbers and times (microseconds since the epoch) take eight bytes; all are
+ * big-endian. Trailing NULL columns added by later versions are omitted, so adding a column changes no hash.
  */
 public final class RowBytes {
 
     private static final int NULL = 0;
     private static final int VALUE = 1;
 
-    /** Time-based ids stand before all other texts, and the older before the newer. */
+    /** Time-based ids sort before all other strings, oldest first. */
     private static final int TIMED = 1;
 
     private static final int OTHER = 2;
 
     private RowBytes() {}
 
-    /** @param values of all columns, in the Java form of their kinds */
+    /** @param values the values of all columns, as the Java types of their kinds */
     public static byte[] of(Table table, Object[] values) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(256);
         int end = values.length;
@@ -43,9 +43,9 @@ public final class RowBytes {
     }
 
     /**
-     * The values of all columns again.
+     * Decodes the values of all columns.
      *
-     * @throws IllegalArgumentException if these are no bytes of a row of this table
+     * @throws IllegalArgumentException if the bytes are not a row of this table
      */
     public static Object[] values(Table table, byte[] row) {
         ByteBuffer in = ByteBuffer.wrap(row);
@@ -60,15 +60,12 @@ public final class RowBytes {
         return values;
     }
 
-    /** The key among a row's values, in key order. */
+    /** Extracts the primary key from a row's values, in key order. */
     public static Object[] keyOf(Table table, Object[] values) {
         return table.key().stream().map(column -> values[column]).toArray();
     }
 
-    /**
-     * A primary key, no two alike. The engine's ids are ordered by the time at which they were drawn, so that rows which
-     * came together lie together.
-     */
+    /** Encodes a primary key uniquely. Engine ids sort by creation time, so rows created together are adjacent. */
     public static byte[] key(Table table, Object[] key) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(64);
         for (int i = 0; i < key.length; i++) {

@@ -1,17 +1,17 @@
 package org.chancery.engine.image;
 
 /**
- * What one statement did to one row.
+ * The change that one statement made to one row.
  *
  * @param table the row's table
- * @param change what happened to the row
- * @param key primary key values in key order, in the Java form of their {@link ColumnKind}
- * @param columns indices of the columns that were written, empty for a deletion
- * @param values their values after the statement, same length as {@code columns}
+ * @param change the type of change
+ * @param key the primary key values in key order, as the Java types of their {@link ColumnKind}
+ * @param columns the indices of the written columns; empty for a delete
+ * @param values the new values, one for each of {@code columns}
  */
 public record RowImage(Table table, Change change, Object[] key, int[] columns, Object[] values) {
 
-    /** The three things that can happen to a row. */
+    /** The type of a row change. */
     public enum Change {
         INSERT,
         UPDATE,
@@ -25,7 +25,7 @@ public record RowImage(Table table, Change change, Object[] key, int[] columns, 
         return new RowImage(table, Change.DELETE, key, NO_COLUMNS, NO_VALUES);
     }
 
-    /** The value written to a column, or {@code null} if it was set to NULL or not written. */
+    /** Returns the value written to a column, or {@code null} if it was set to NULL or not written. */
     public Object value(String column) {
         int wanted = table.indexOf(column);
         for (int i = 0; i < columns.length; i++) {
@@ -36,7 +36,7 @@ public record RowImage(Table table, Change change, Object[] key, int[] columns, 
         return null;
     }
 
-    /** The oldest version of the schema that can hold this. */
+    /** Returns the oldest schema version that can hold this image. */
     public int version() {
         int version = table.since();
         for (int i = 0; i < columns.length; i++) {
@@ -47,7 +47,7 @@ public record RowImage(Table table, Change change, Object[] key, int[] columns, 
         return version;
     }
 
-    /** An added column has no default: that an insertion leaves it empty need not be told to those who lack it. */
+    /** An insert omits NULLs in added columns, which have no default, so that older nodes can read it. */
     boolean isTold(int at) {
         return change != Change.INSERT || values[at] != null || !table.isAdded(columns[at]);
     }

@@ -21,20 +21,20 @@ import java.util.stream.IntStream;
 import org.chancery.engine.hash.Sha256;
 
 /**
- * The gated tables of a database, numbered alike on every node and every database product. Tables whose names begin
- * with {@code ACT_} or {@code CH_} are gated, save {@code CH_LEAF} and {@code CH_LEAF_CASE}, which say what this
- * database holds. What a later version adds is numbered behind what was there, so older records read as they did.
+ * The gated tables of a database, numbered identically on every node and database product. All {@code ACT_} and
+ * {@code CH_} tables are gated, except the leaf marker tables {@code CH_LEAF} and {@code CH_LEAF_CASE}. Later versions
+ * number their additions last, so older records stay readable.
  */
 public final class Schema {
 
-    /** Bytes of the fingerprint that every private part carries. */
+    /** Length in bytes of the fingerprint in every private part. */
     public static final int FINGERPRINT_LENGTH = 4;
 
     private static final String COLUMNS = """
             select table_name, column_name, data_type, column_default from information_schema.columns
             where table_schema = current_schema order by table_name, column_name""";
 
-    /** Asked apart: to join these two, H2 makes all rows of one anew for each row of the other. */
+    /** A separate query, because in a join H2 regenerates one view for each row of the other. */
     private static final String PRIMARY_KEYS = """
             select table_name, constraint_name from information_schema.table_constraints
             where constraint_type = 'PRIMARY KEY' and table_schema = current_schema""";
@@ -63,27 +63,27 @@ public final class Schema {
                 .toList();
     }
 
-    /** Whether rows of this table pass the gate. */
+    /** Returns whether writes to this table pass through the gate. */
     public static boolean isGated(String table) {
         String name = table.toUpperCase(Locale.ROOT);
         return (name.startsWith("ACT_") || name.startsWith("CH_")) && !isMark(name);
     }
 
-    /** Whether this table marks which leaves the database holds. */
+    /** Returns whether this table stores leaf markers. */
     public static boolean isMark(String table) {
         return table.equalsIgnoreCase("CH_LEAF") || table.equalsIgnoreCase("CH_LEAF_CASE");
     }
 
     /**
-     * Reads the shapes of all gated tables.
+     * Loads the definitions of all gated tables.
      *
-     * @throws IllegalStateException if a gated table has no primary key or a column that images cannot hold
+     * @throws IllegalStateException if a gated table has no primary key or an unsupported column type
      */
     public static Schema load(Connection connection) throws SQLException {
         return new Schema(tables(connection, Schema::isGated));
     }
 
-    /** The shapes of the tables that say what the database holds. */
+    /** Loads the definitions of the leaf marker tables. */
     public static List<Table> marks(Connection connection) throws SQLException {
         return tables(connection, Schema::isMark);
     }
@@ -155,7 +155,7 @@ public final class Schema {
         return new Table(id, name, columns, key.stream().map(names::indexOf).toList());
     }
 
-    /** The table of this name in any case, or empty if it is not gated. */
+    /** Finds a gated table by name, ignoring case. */
     public Optional<Table> find(String name) {
         return Optional.ofNullable(byName.get(upper(name)));
     }
@@ -165,7 +165,7 @@ public final class Schema {
         return byModule.getOrDefault(id.module(), List.of()).get(id.number());
     }
 
-    /** All gated tables, by the version that added them, then by name. */
+    /** Returns all gated tables, ordered by the version that added them, then by name. */
     public List<Table> tables() {
         return tables;
     }
@@ -175,7 +175,7 @@ public final class Schema {
         return fingerprints.getLast().clone();
     }
 
-    /** The same of what there is in this version. */
+    /** Returns the fingerprint of the given version. */
     public byte[] fingerprint(int version) {
         return fingerprints.get(version - SchemaVersions.FIRST).clone();
     }
@@ -197,7 +197,7 @@ public final class Schema {
         }
     }
 
-    /** The version that has this fingerprint; empty if what was written under it cannot be read here. */
+    /** Returns the version with this fingerprint; empty if this node cannot read its images. */
     public OptionalInt versionOf(byte[] fingerprint) {
         for (int i = 0; i < fingerprints.size(); i++) {
             if (Arrays.equals(fingerprint, fingerprints.get(i))) {
@@ -222,7 +222,7 @@ public final class Schema {
             text.append('\n');
         });
         if (version > SchemaVersions.FIRST) {
-            text.append(SchemaVersions.SHIPPED.hash(version)); // it may add no column at all
+            text.append(SchemaVersions.SHIPPED.hash(version)); // a version need not add a column
         }
         return Arrays.copyOf(Sha256.of(text.toString()), FINGERPRINT_LENGTH);
     }

@@ -41,15 +41,15 @@ public final class SchemaVersions {
 
     private final List<List<String>> changes;
 
-    /** By {@code TABLE} or {@code TABLE.COLUMN}: the version that adds it. */
+    /** The version that added each {@code TABLE} or {@code TABLE.COLUMN}. */
     private final Map<String, Integer> added = new HashMap<>();
 
     private final Set<String> indexes = new HashSet<>();
     private final List<String> removals = new ArrayList<>();
 
     /**
-     * @param changes the statements of each version, from the second on
-     * @throws IllegalArgumentException if one of them does more than add
+     * @param changes the statements of each version, starting with version 2
+     * @throws IllegalArgumentException if a statement is not purely additive
      */
     SchemaVersions(List<List<String>> changes) {
         this.changes = List.copyOf(changes);
@@ -94,23 +94,23 @@ public final class SchemaVersions {
         return FIRST + changes.size();
     }
 
-    /** What makes this version of the one before it. */
+    /** Returns the statements that upgrade the previous version to this one. */
     public List<String> statements(int version) {
         return changes.get(version - FIRST - 1);
     }
 
     /**
-     * The scripts of a later Operaton already make what versions add to its tables. This leaves that to the versions, so
-     * that a new database is like one that was upgraded.
+     * Removes from a newer Operaton's scripts everything that later schema versions add, so that a new database is
+     * identical to an upgraded one.
      *
-     * @return statements that make the tables of those scripts as they were in the first version
+     * @return statements that create the scripts' tables as of version 1
      */
     public List<String> asAtFirst(List<String> scripts) {
         return Stream.concat(scripts.stream().filter(sql -> !makesAddedIndex(sql)), removals.stream())
                 .toList();
     }
 
-    /** It is not made and dropped: H2 does not give up an index that a foreign key has come to use. */
+    /** Such indexes are skipped rather than dropped, because H2 cannot drop an index that a foreign key uses. */
     private boolean makesAddedIndex(String sql) {
         Matcher index = INDEX.matcher(oneLine(sql).toUpperCase(Locale.ROOT));
         return index.lookingAt() && indexes.contains(index.group(2));
@@ -120,12 +120,15 @@ public final class SchemaVersions {
         return added.getOrDefault(table, FIRST);
     }
 
-    /** The version from which on there is such a column; names in upper case. */
+    /** Returns the version that added the column. Names are in upper case. */
     int since(String table, String column) {
         return added.getOrDefault(table + "." + column, since(table));
     }
 
-    /** Tells two programs apart that mean something else by one number: SHA-256 of all statements up to it, base64url. */
+    /**
+     * Returns the SHA-256 (base64url) of all statements up to this version, to detect builds that define it
+     * differently.
+     */
     public String hash(int version) {
         StringBuilder text = new StringBuilder();
         for (int each = FIRST + 1; each <= version; each++) {
@@ -135,7 +138,7 @@ public final class SchemaVersions {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(text.toString()));
     }
 
-    /** Whether this program has that very version. */
+    /** Returns whether this release has the version with exactly this hash. */
     public boolean knows(int version, String hash) {
         return version >= FIRST && version <= newest() && hash(version).equals(hash);
     }

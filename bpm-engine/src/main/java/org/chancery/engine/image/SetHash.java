@@ -9,16 +9,16 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Hash of a set of rows that follows each row added or removed, in any order: LtHash with 1,024 sums of 16 bits (Bellare,
- * Micciancio 1997; Lewi, Kim, Maykov, Weis 2019). A sum of plain digests would not do: whoever may choose rows finds other
- * rows with the same sum (Wagner 2002).
+ * An incremental, order-independent hash of a set of rows: LtHash with 1,024 sums of 16 bits (Bellare, Micciancio 1997;
+ * Lewi, Kim, Maykov, Weis 2019). A sum of plain digests would be insecure, because an attacker who chooses rows can
+ * find collisions (Wagner 2002).
  *
- * <p>A row's SHA-256 is the key of AES-256 in counter mode, from counter 0; its first 2,048 bytes are the row's 1,024
- * big-endian numbers. Not for several threads at once.
+ * <p>A row's SHA-256 is the key for AES-256 in counter mode, starting at 0. The first 2,048 keystream bytes are the
+ * row's 1,024 big-endian numbers. Not thread-safe.
  */
 public final class SetHash {
 
-    /** Bytes of all sums. */
+    /** Size of the state in bytes. */
     public static final int LENGTH = 2_048;
 
     private static final byte[] ZEROS = new byte[LENGTH];
@@ -30,7 +30,7 @@ public final class SetHash {
     private final MessageDigest digest;
     private final Cipher stream;
 
-    /** Of no row. */
+    /** Creates the hash of the empty set. */
     public SetHash() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
@@ -40,7 +40,7 @@ public final class SetHash {
         }
     }
 
-    /** Goes on from what {@link #bytes} gave. */
+    /** Restores a hash from the output of {@link #bytes}. */
     public static SetHash of(byte[] bytes) {
         SetHash hash = new SetHash();
         ByteBuffer.wrap(bytes).asShortBuffer().get(hash.sums);
@@ -54,7 +54,7 @@ public final class SetHash {
         }
     }
 
-    /** Takes away a row that was added before. */
+    /** Removes a previously added row. */
     public void remove(byte[] row) {
         draw(row);
         for (int i = 0; i < sums.length; i++) {
@@ -62,7 +62,7 @@ public final class SetHash {
         }
     }
 
-    /** Into arrays that are used again: all rows of a database come by, twice a minute. */
+    /** Expands a row into reused buffers, because every row of the database is hashed twice a minute. */
     private void draw(byte[] row) {
         try {
             stream.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(digest.digest(row), "AES"), START);
@@ -73,14 +73,14 @@ public final class SetHash {
         ByteBuffer.wrap(drawn).asShortBuffer().get(numbers);
     }
 
-    /** All sums, big-endian. */
+    /** Returns all sums, big-endian. */
     public byte[] bytes() {
         ByteBuffer bytes = ByteBuffer.allocate(LENGTH);
         bytes.asShortBuffer().put(sums);
         return bytes.array();
     }
 
-    /** SHA-256 of {@link #bytes}: equal sets have equal ones. */
+    /** Returns the SHA-256 of {@link #bytes}. Equal sets have equal digests. */
     public byte[] digest() {
         return digest.digest(bytes());
     }

@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** A file of statements that comes with the program. */
+/** Reads SQL scripts from the classpath. */
 public final class SqlScript {
 
     private SqlScript() {}
 
-    /** Its statements without comments; empty if the program has no such file. */
+    /** Returns the script's statements without comments; empty if the resource does not exist. */
     public static Optional<List<String>> read(String path) {
         try (InputStream in = SqlScript.class.getClassLoader().getResourceAsStream(path)) {
             if (in == null) {

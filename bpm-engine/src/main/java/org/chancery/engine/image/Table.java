@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
 public record Table(TableId id, String name, List<Column> columns, List<Integer> key) {
 
     /**
-     * @param name in upper case
-     * @param hasDefault whether the database fills it when an insert leaves it out
-     * @param since version of the schema that added it
+     * @param name the name in upper case
+     * @param hasDefault whether the column has a default value
+     * @param since the schema version that added the column
      */
     public record Column(String name, ColumnKind kind, boolean hasDefault, int since) {}
 
@@ -29,17 +29,17 @@ public record Table(TableId id, String name, List<Column> columns, List<Integer>
         key = List.copyOf(key);
     }
 
-    /** The version of the schema that added this table. */
+    /** Returns the schema version that added this table. */
     public int since() {
         return columns.getFirst().since();
     }
 
-    /** Whether a later version added this column to the table. */
+    /** Returns whether the column was added in a later version than the table. */
     boolean isAdded(int column) {
         return columns.get(column).since() > since();
     }
 
-    /** Index of a column, or -1. */
+    /** Returns the index of a column, or -1. */
     public int indexOf(String column) {
         String upper = column.toUpperCase(Locale.ROOT);
         for (int i = 0; i < columns.size(); i++) {
@@ -54,7 +54,7 @@ public record Table(TableId id, String name, List<Column> columns, List<Integer>
         return columns.get(column).kind();
     }
 
-    /** {@code A = ? AND B = ?} over the primary key. */
+    /** Returns {@code A = ? AND B = ?} for the primary key. */
     public String keyPredicate() {
         return key.stream().map(i -> columns.get(i).name() + " = ?").collect(Collectors.joining(" AND "));
     }
@@ -69,12 +69,12 @@ public record Table(TableId id, String name, List<Column> columns, List<Integer>
         return columns.stream().map(Column::name).collect(Collectors.joining(", "));
     }
 
-    /** 0, 1, 2, …: every column. */
+    /** Returns the indices of all columns. */
     public int[] everyColumn() {
         return IntStream.range(0, columns.size()).toArray();
     }
 
-    /** A key as people read it: columns joined by {@code /}. */
+    /** Formats a key for display, joining its values with {@code /}. */
     public String showKey(Object[] values) {
         return IntStream.range(0, key.size())
                 .mapToObj(i -> kind(key.get(i)).show(values[i]))

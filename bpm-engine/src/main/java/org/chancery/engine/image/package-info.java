@@ -1,2 +1,2 @@
-/** Row images: what a transaction left in the database, written down independently of the database product. */
+/** Row images: a database-independent representation of the changes that a transaction made. */
 package org.chancery.engine.image;

@@ -16,10 +16,10 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.rights.CaseRights;
 
-/** Finds cases, open or ended, by exact keys: what it costs does not grow with how many there are. */
+/** Finds open and ended cases by exact keys, so the cost does not grow with the number of cases. */
 record CaseSearch(Transactions transactions, CaseRights rights) {
 
-    /** Of the cases that share a text, so many are held against a person's rights. */
+    /** Maximum number of matching cases, newest first, that are checked against the user's permissions. */
     private static final int NEWEST = 500;
 
     private static final Pattern NO_PART_OF_AN_ID = Pattern.compile("[^\\p{Graph}]");
@@ -37,7 +37,7 @@ record CaseSearch(Transactions transactions, CaseRights rights) {
                             Stream.of(byId(connection, typed)))
                     .flatMap(Optional::stream)
                     .filter(file -> rights.publicSight(actor, file, cases).isPresent());
-            // A hit in a field that this person may not know of would confirm their guess.
+            // A match in a field that the user may not see would confirm a guess.
             Stream<CaseFile> hit = new TermTable(connection)
                     .find(plain, NEWEST).stream()
                             .map(one -> cases.byRoot(one.rootId())
@@ -53,7 +53,7 @@ record CaseSearch(Transactions transactions, CaseRights rights) {
         });
     }
 
-    /** By the id of its process instance, or of a task that it has or had. */
+    /** Finds a case by its process instance id or the id of a current or past task. */
     private static Optional<CaseFile> byId(Connection connection, String typed) {
         String id = NO_PART_OF_AN_ID.matcher(typed).replaceAll("").toLowerCase(Locale.ROOT);
         List<String> ofTask = Sql.ask(

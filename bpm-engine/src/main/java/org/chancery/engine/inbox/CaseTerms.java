@@ -81,7 +81,7 @@ public final class CaseTerms implements HistoryEventHandler {
                 : "";
     }
 
-    /** Keys of the public text fields of all forms of a process. */
+    /** Returns the keys of the public text fields in all forms of a process. */
     private Set<String> fields(String definitionId) {
         try {
             Set<String> known = fields.get(definitionId);

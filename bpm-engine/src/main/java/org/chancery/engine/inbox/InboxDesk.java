@@ -27,7 +27,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** The face of inboxes, over the open tasks that this node keeps in memory. */
+/** Serves inboxes from the open tasks that this node caches in memory. */
 public final class InboxDesk implements Inboxes {
 
     private final Transactions transactions;
@@ -64,17 +64,17 @@ public final class InboxDesk implements Inboxes {
     }
 
     /**
-     * Reads the open tasks and makes their marks, so that no clerk has to wait for it.
+     * Loads the open tasks and builds their blind index, so that no user has to wait for it.
      *
-     * @param wanted whether it may go on
+     * @param wanted returns {@code false} to stop early
      */
     public void prepare(BooleanSupplier wanted) {
         open.prepare(wanted).stream().takeWhile(pile -> wanted.getAsBoolean()).forEach(marks::make);
     }
 
     /**
-     * How many tasks of a department that nobody holds come before this one in the published order; {@link
-     * Deadlines#MOST} at most. Not to be asked within a transaction.
+     * Counts the department's unassigned tasks that precede this one in the published order, up to
+     * {@link Deadlines#MOST}. Must not be called inside a transaction.
      */
     public int ahead(String taskId, String group) {
         long now = clock.millis();

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What models and forms say about the inbox. An empty definition id, that of no case, has nothing. Nor has what cannot be
- * read: its tasks are listed without columns and found by number and title, and keep no others from being listed.
- * Thread-safe.
+ * Caches the inbox columns and searchable fields that models and forms define. A task without a case (empty definition
+ * id) has none. Tasks of an unreadable model are listed without columns and found by number and title; other tasks are
+ * unaffected. Thread-safe.
  */
 final class Layouts {
 
@@ -42,7 +42,7 @@ final class Layouts {
         this.files = files;
     }
 
-    /** Rows from which this was read may have been wrong. */
+    /** Clears the cache, in case it was filled from corrupt rows. */
     void forget() {
         services.clear();
         steps.clear();
@@ -57,14 +57,14 @@ final class Layouts {
     }
 
     /**
-     * Keys of the public texts that a task's form shows. A search reads no others: it would tell whoever guesses a value
-     * what they may not see.
+     * Returns the keys of the public text fields on a task's form. Other fields are not searched, because a match would
+     * confirm a guessed value that the user may not see.
      */
     List<String> texts(Tasks.Task task) {
         return shown(task).texts();
     }
 
-    /** Likewise, its personal texts and lists. */
+    /** Returns the personal text and list fields on a task's form. */
     List<FormField> personal(Tasks.Task task) {
         return shown(task).personal();
     }
@@ -121,7 +121,7 @@ final class Layouts {
         return found;
     }
 
-    /** The model is not at fault then, and the database may be back in a moment. */
+    /** Rethrows database failures, which may be transient and are not caused by the model. */
     static void throwIfOfDatabase(RuntimeException failure) {
         if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(SQLException.class::isInstance)) {

@@ -8,18 +8,18 @@ import org.chancery.engine.Inboxes.Move;
 import org.chancery.engine.task.TaskDesk;
 import org.chancery.engine.task.TaskRights;
 
-/** A move is one of the acts on a single task, in one transaction with the look at who holds it. */
+/** Claims, releases, delegates or assigns a task, in the same transaction that checks its current assignee. */
 record Moves(TaskDesk tasks, Duties duties) {
 
     void make(Actor actor, Move move) {
         tasks.change(actor, move.taskId(), (connection, task) -> {
             TaskRights rights = TaskRights.of(task, actor);
             if (!rights.oversees()) {
-                rights.seat(); // a stranger is not told who holds it
+                rights.seat(); // do not reveal the assignee to an unauthorised user
             }
             String holder = rights.duty().holder().orElse("");
             if (holder.equals(move.to())) {
-                return; // asked again after an answer was lost
+                return; // a retry after a lost response
             }
             if (!holder.equals(move.from())) {
                 throw holder.isEmpty()
@@ -31,7 +31,7 @@ record Moves(TaskDesk tasks, Duties duties) {
     }
 
     private void act(Actor actor, Move move, TaskRights rights) {
-        // What a deputy takes for somebody, that person holds.
+        // A task that a substitute claims is assigned to the person they substitute for.
         boolean takes = move.to().equals(actor.personId())
                 || rights.sees() && move.to().equals(rights.seat().personId());
         if (move.to().isEmpty()) {

@@ -15,7 +15,7 @@ import org.chancery.engine.identity.Duty;
 import org.chancery.engine.inbox.OpenTask.Kind;
 import org.chancery.engine.inbox.Sight.Seen;
 
-/** What the tasks that somebody sees can be filtered and sorted by. */
+/** Derives the filter and sort options from the tasks that a user can see. */
 record Offers(Layouts layouts) {
 
     Choices of(Actor actor, List<Seen> piles) {

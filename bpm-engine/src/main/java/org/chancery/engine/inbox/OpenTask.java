@@ -9,14 +9,16 @@ import org.chancery.engine.Inboxes.Value;
 import org.chancery.engine.Tasks;
 import org.chancery.engine.identity.Duty;
 
-/** An open task as a node keeps it in memory: what lists show, filter and sort by. It holds nothing personal. */
+/**
+ * An open task in the in-memory index, with the values that lists show, filter and sort by. Contains no personal data.
+ */
 final class OpenTask {
 
     /**
-     * What many tasks have in common, and what is asked once for all of them.
+     * Attributes shared by many tasks, so they are evaluated once per segment.
      *
-     * @param filedFor the jurisdiction that duties go by
-     * @param jurisdiction the same; of a case that was filed before these were noted, what its form says
+     * @param filedFor the jurisdiction used for authorisation
+     * @param jurisdiction the same or, for cases started before it was recorded, the value from the form
      */
     record Kind(
             Duty duty,
@@ -26,7 +28,7 @@ final class OpenTask {
             Optional<String> filedFor,
             String jurisdiction) {}
 
-    /** When it is due, from when on its case is at risk, and whether either counts at present. */
+    /** The due time, the time from which the case is at risk, and whether the task is paused or suspended. */
     record Times(Optional<Instant> due, Optional<Instant> atRisk, boolean paused, boolean suspended) {}
 
     final Tasks.Task task;
@@ -34,15 +36,15 @@ final class OpenTask {
     final int applicantHash;
     final Map<String, Value> values;
 
-    /** The public texts by which it is found, as {@link Search#plain} makes them, one a line. */
+    /** The searchable public texts, normalised by {@link Search#plain}, one per line. */
     final String texts;
 
-    /** See {@link PersonMarks}; null until they are made, which takes the keys of persons. */
+    /** See {@link PersonMarks}. Null until computed, which requires subject keys. */
     volatile int[] marks;
 
     private final Optional<Instant> due;
 
-    // Numbers: they are compared for each task of each count.
+    // Primitives, because every count compares them for every task.
     private final long dueMillis;
     private final long atRiskMillis;
     private final boolean paused;
@@ -74,14 +76,14 @@ final class OpenTask {
         return atRiskMillis <= nowMillis ? Urgency.AT_RISK : Urgency.IN_TIME;
     }
 
-    /** The last moment at which its urgency is surely what it is now. */
+    /** Returns the last time up to which the urgency is guaranteed not to change. */
     long steadyUntil(long nowMillis) {
         return Math.min(
                 dueMillis >= nowMillis ? dueMillis : Long.MAX_VALUE,
                 atRiskMillis > nowMillis ? atRiskMillis - 1 : Long.MAX_VALUE);
     }
 
-    /** In the published order, as far as its numbers tell: most tasks need not be made a row to be passed over. */
+    /** A fast partial comparison in the published order, so most tasks can be skipped without building a row. */
     boolean isSurelyAfter(OpenTask other, long nowMillis) {
         int order = urgency(nowMillis).compareTo(other.urgency(nowMillis));
         return order != 0 ? order > 0 : dueMillis > other.dueMillis;

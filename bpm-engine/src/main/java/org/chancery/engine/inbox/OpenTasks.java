@@ -17,15 +17,15 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * Keeps a node's open tasks in memory, as its database has them. They are read once; from then on, whoever asks first
- * reads again those that the records since have touched. So it writes nothing, holds nothing that a quorum has not
- * committed (I1), and works alike on a leader and a standby. Thread-safe.
+ * Caches a node's open tasks in memory. After the initial load, each query first reloads the tasks that newer records
+ * have changed. The cache writes nothing, contains only quorum-committed state (I1), and works the same on leader and
+ * standby. Thread-safe.
  */
 final class OpenTasks {
 
     private static final int AT_ONCE = 512;
 
-    /** Beyond so many records, and two for each task, it is quicker to read all tasks again. */
+    /** With a lag of more records than this, plus two per task, a full reload is faster. */
     private static final long FAR_BEHIND = 10_000;
 
     private final Transactions transactions;
@@ -35,15 +35,15 @@ final class OpenTasks {
     private final Piles piles = new Piles();
     private final AtomicBoolean doubted = new AtomicBoolean(true);
 
-    /** Taken before a connection is: whoever waits here holds none. */
+    /** Acquired before a connection, so waiting threads hold none. */
     private final ReentrantLock following = new ReentrantLock(true);
 
     private HeldLeaves seen = new HeldLeaves();
 
-    /** The last id of those that the first reading has got to; empty once it is through. */
+    /** The last task id read by the initial load; empty once the load is complete. */
     private Optional<String> readUpTo = Optional.empty();
 
-    /** @param gate without one there are no records to follow, and all is read each time */
+    /** @param gate if empty, there are no records to follow and every query reloads all tasks */
     OpenTasks(Transactions transactions, Ledger ledger, Optional<Gate> gate, TaskReader reader) {
         this.transactions = transactions;
         this.ledger = ledger;
@@ -52,12 +52,12 @@ final class OpenTasks {
         gate.ifPresent(gated -> gated.onForget(() -> doubted.set(true)));
     }
 
-    /** @param part what is wanted of them, as they are after all that was committed here before this call */
+    /** @param part reads from the index, which reflects all local commits before this call */
     <T> T current(Function<Piles, T> part) {
         long wanted = gate.map(gated -> gated.held().top()).orElse(Long.MAX_VALUE);
         following.lock();
         try {
-            // Of those who waited here together, the first has read for all.
+            // When several threads were waiting, the first has already caught up for all.
             if (seen.below() < wanted || doubted.get() || readUpTo.isPresent()) {
                 follow(Long.MAX_VALUE);
             }
@@ -71,10 +71,10 @@ final class OpenTasks {
     }
 
     /**
-     * Does in small steps what the next one who asks would have to wait for.
+     * Loads the cache in small steps, so that the next query does not have to wait.
      *
-     * @param wanted whether another step may be begun
-     * @return all tasks; none if it did not get through
+     * @param wanted returns {@code false} to stop before the next step
+     * @return all tasks; empty if stopped early
      */
     List<Pile> prepare(BooleanSupplier wanted) {
         following.lock();
@@ -99,10 +99,11 @@ final class OpenTasks {
     }
 
     /**
-     * What is held is noted before any row is read: a change in between is read again the next time.
+     * Applies new records. The applied leaves are captured before rows are read, so a concurrent change is reloaded
+     * next time.
      *
-     * @param most how many records it may open
-     * @return whether those were all
+     * @param most the maximum number of records to decrypt
+     * @return whether all records were processed
      */
     private boolean follow(long most) {
         boolean anew = doubted.getAndSet(false);

@@ -21,9 +21,9 @@ import org.chancery.engine.form.FormField;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The blind index: of each personal text that a task's form shows, 24 bits of its HMAC-SHA-256 under a secret that this
- * process drew. Neither is ever written anywhere. A mark only says where to look: the field is then opened with its
- * person's key and compared, so that whoever was erased is not found, from the moment their key is gone (I6).
+ * A blind index of the personal texts on task forms. Each token is 24 bits of an HMAC-SHA-256 under a random
+ * per-process secret; neither is ever persisted. A token only selects candidates: the field is then decrypted with the
+ * subject key and compared, so an erased person cannot be found once their key is deleted (I6).
  */
 final class PersonMarks {
 
@@ -45,15 +45,15 @@ final class PersonMarks {
     }
 
     /**
-     * Whether a task's form shows exactly this text about somebody.
+     * Returns whether a personal field on the task's form equals this text.
      *
-     * @param plain see {@link Search#plain}
+     * @param plain the text, normalised by {@link Search#plain}
      */
     boolean shows(OpenTask open, String plain) {
         return transactions.run(connection -> texts(connection, open).contains(plain));
     }
 
-    /** Makes those that these tasks lack. Threads that do so at once share the work. */
+    /** Computes the missing tokens of these tasks. Concurrent callers share the work. */
     void make(Pile pile) {
         if (!pile.isMarked()) {
             transactions.run(connection -> {
@@ -89,7 +89,7 @@ final class PersonMarks {
             return field.items().stream()
                     .filter(item -> item.kind() == FormField.Kind.TEXT)
                     .flatMap(item -> entries.findValuesAsText(item.key()).stream());
-        } catch (JsonProcessingException noList) { // another form took a text in under this key
+        } catch (JsonProcessingException noList) { // another form stored plain text under this key
             return Stream.empty();
         }
     }

@@ -13,8 +13,8 @@ import org.chancery.engine.Inboxes.Value;
 import org.chancery.engine.inbox.OpenTask.Kind;
 
 /**
- * Some tasks of one kind. They never change, so what many ask of them is worked out once and kept side by side: to reach
- * for each of 100,000 tasks in memory takes many times as long. Thread-safe; at worst two work out the same.
+ * An immutable group of tasks with the same key. Frequently queried values are computed once and stored contiguously,
+ * which is many times faster than visiting 100,000 task objects. Thread-safe; a race at worst computes a value twice.
  */
 final class Pile {
 
@@ -51,7 +51,7 @@ final class Pile {
         return ids;
     }
 
-    /** False only if this person has filed none of their cases. */
+    /** Returns {@code false} only if the person is the applicant of none of the cases. */
     boolean mayBeOf(String personId) {
         if (applicants == null) {
             applicants = tasks.stream().mapToInt(open -> open.applicantHash).toArray();
@@ -59,7 +59,7 @@ final class Pile {
         return has(applicants, personId.hashCode());
     }
 
-    /** False only if this is in none of their texts and ids, as {@link Search#plain} makes them. */
+    /** Returns {@code false} only if no text or id, normalised by {@link Search#plain}, contains this text. */
     boolean maySay(String plain) {
         if (texts == null) {
             texts = tasks.stream().map(open -> open.texts).collect(Collectors.joining("\n"))
@@ -68,7 +68,7 @@ final class Pile {
         return texts.contains(plain);
     }
 
-    /** Whether {@link #bears} can be asked without making marks first. */
+    /** Returns whether all tokens are computed, as {@link #bears} requires. */
     boolean isMarked() {
         if (marks == null && tasks.stream().allMatch(open -> open.marks != null)) {
             marks = tasks.stream()
@@ -91,13 +91,13 @@ final class Pile {
         return false;
     }
 
-    /** This very pile if all fit. */
+    /** Returns the matching tasks; this same segment if all match. */
     Pile where(Predicate<OpenTask> fits) {
         List<OpenTask> left = tasks.stream().filter(fits).toList();
         return left.size() == tasks.size() ? this : new Pile(kind, left);
     }
 
-    /** The last answer is kept: a screen asks the same for its rows, its ids and its counts. */
+    /** Caches the last result, because a view uses the same conditions for its rows, ids and counts. */
     Pile where(List<Condition> conditions) {
         if (conditions.isEmpty()) {
             return this;
@@ -111,7 +111,7 @@ final class Pile {
         return known.left();
     }
 
-    /** The answers are kept until the clock changes one of them. */
+    /** Caches the results until the urgency of a task changes. */
     Pile where(Urgency wanted, long nowMillis) {
         Apart known = apart;
         if (known == null || nowMillis < known.from() || nowMillis > known.until()) {
@@ -132,7 +132,7 @@ final class Pile {
         Value bound = Value.of(condition.value());
         return open -> {
             Value value = open.values.get(condition.column());
-            // A text is neither more nor less than a number.
+            // Text and numbers are not comparable.
             if (value == null || Double.isNaN(value.number()) != Double.isNaN(bound.number())) {
                 return false;
             }

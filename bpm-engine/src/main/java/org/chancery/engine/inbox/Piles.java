@@ -10,10 +10,10 @@ import java.util.SequencedSet;
 import java.util.Set;
 import org.chancery.engine.inbox.OpenTask.Kind;
 
-/** The open tasks in memory, in piles of one kind each, none of them empty. Thread-safe; what it hands out never changes. */
+/** The in-memory index of open tasks, grouped by key into non-empty segments. Thread-safe; results are immutable. */
 final class Piles {
 
-    /** In one pile. A task that changes has all of its pile worked out anew. */
+    /** Limited, because a change to one task invalidates its whole segment. */
     private static final int MOST = 256;
 
     private static final class Heap {
@@ -38,7 +38,7 @@ final class Piles {
     private final Map<String, Heap> byTask = new HashMap<>();
     private final Map<String, List<String>> byCase = new HashMap<>();
 
-    /** In one step, so that no task is seen twice, or not at all, on its way to another pile. */
+    /** Replaces tasks atomically, so a task that changes segment is never duplicated or missed. */
     synchronized void replace(Collection<String> taskIds, List<Pile> found) {
         taskIds.forEach(this::remove);
         found.forEach(pile -> pile.tasks().forEach(open -> add(pile.kind(), open)));
@@ -67,7 +67,7 @@ final class Piles {
                 .add(open.task.id());
     }
 
-    /** That it has changed. */
+    /** Updates the bookkeeping after a bucket has changed. */
     private void note(Heap heap) {
         heap.handedOut = null;
         SequencedSet<Heap> room = withRoom.computeIfAbsent(heap.kind, kind -> new LinkedHashSet<>());
@@ -100,7 +100,7 @@ final class Piles {
         return heaps.stream().map(Heap::pile).toList();
     }
 
-    /** Those of these tasks that are open, each as a pile of its own. */
+    /** Returns the open tasks among these, each in its own segment. */
     synchronized List<Pile> of(Collection<String> taskIds) {
         return taskIds.stream()
                 .filter(byTask::containsKey)

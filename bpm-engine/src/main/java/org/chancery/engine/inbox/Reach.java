@@ -13,8 +13,8 @@ import org.chancery.engine.inbox.Sight.Seen;
 import org.chancery.engine.task.Standing;
 
 /**
- * Which open tasks fall to somebody. {@link Standing} says so, as it does to the guards; here it is asked once for a whole
- * pile, and again only for a task whose applicant is this person or one they stand in for.
+ * Selects the open tasks that a user may work on, using the same {@link Standing} as the guards. It checks once per
+ * segment, and per task only if the applicant is the user or a person they substitute for.
  */
 record Reach(Standing standing) {
 
@@ -25,7 +25,7 @@ record Reach(Standing standing) {
         for (Pile pile : piles) {
             Kind kind = pile.kind();
             Optional<Seat> ofOthers = seat(kind, Optional.empty());
-            // Who filed a case can only keep a department's task from somebody; it never gives them one.
+            // Being the applicant can exclude a user from a department's task, but never grants access to one.
             if (ofOthers.isEmpty() && !kind.duty().groups().isEmpty()) {
                 continue;
             }

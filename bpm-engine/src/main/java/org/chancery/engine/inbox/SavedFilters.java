@@ -33,8 +33,9 @@ import org.chancery.engine.identity.Duty;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * What people keep for their inbox: filters ({@code CH_FILTER}) and whether the next task opens by itself ({@code
- * CH_INBOX_OPTION}). A filter's name and values are free text, so all of it is sealed under its owner's key.
+ * Stores users' inbox preferences: saved filters ({@code CH_FILTER}) and whether the next task opens automatically
+ * ({@code CH_INBOX_OPTION}). A filter's name and values are free text, so they are encrypted with the owner's subject
+ * key.
  */
 final class SavedFilters {
 
@@ -42,7 +43,7 @@ final class SavedFilters {
     private static final String SEALED_AS = "filter";
     private static final int LONGEST = 4000;
 
-    /** What is sealed. */
+    /** The encrypted part of a filter. */
     record Content(String name, Filter filter, Sort sort) {}
 
     private record Kept(String id, String owner, String group, byte[] sealed) {}
@@ -57,7 +58,7 @@ final class SavedFilters {
         this.clock = clock;
     }
 
-    /** Those of somebody who was erased cannot be opened, and are left out. */
+    /** Lists the visible filters, omitting those of erased users, which cannot be decrypted. */
     List<Saved> of(Actor actor) {
         return transactions.run(connection -> seenBy(connection, actor)).stream()
                 .flatMap(kept -> open(kept).stream()
@@ -197,7 +198,7 @@ final class SavedFilters {
                 .map(text -> {
                     try {
                         return JSON.readValue(text, Content.class);
-                    } catch (JsonProcessingException e) { // its message quotes the text
+                    } catch (JsonProcessingException e) { // not chained, because its message quotes the text
                         throw new IllegalStateException("the filter " + kept.id() + " is not valid JSON");
                     }
                 });

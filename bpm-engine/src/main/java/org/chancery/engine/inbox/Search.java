@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** What somebody typed or pasted, held against tasks. */
+/** Matches a user's search text against tasks. */
 final class Search {
 
-    /** Blanks, dashes, and the invisible marks that come along with what is copied. */
+    /** Spaces, dashes and the invisible characters that pasted text often contains. */
     private static final Pattern STRAY = Pattern.compile("[\\p{Z}\\p{Pd}\\p{Cc}\\p{Cf}]");
 
     private final String plain;
@@ -29,7 +29,7 @@ final class Search {
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** Those of these tasks that it finds. */
+    /** Returns the matching tasks of the segment. */
     Pile in(Pile pile) {
         if (plain.isEmpty()) {
             return pile;

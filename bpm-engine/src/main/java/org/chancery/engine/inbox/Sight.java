@@ -16,11 +16,11 @@ import org.chancery.engine.Inboxes.Sort;
 import org.chancery.engine.TaskIds;
 import org.chancery.engine.inbox.OpenTask.Kind;
 
-/** The open tasks that one person sees at one moment, and what filters leave of them. For one thread. */
+/** A filterable snapshot of the open tasks that one user can see. Not thread-safe. */
 final class Sight {
 
     /**
-     * @param mine whether this person holds them, or somebody they stand in for
+     * @param mine whether the tasks are assigned to the user or a person they substitute for
      * @param standsFor see {@link Row#standsFor}
      */
     record Seen(Pile pile, boolean mine, Optional<String> standsFor) {
@@ -37,7 +37,7 @@ final class Sight {
     private final PersonMarks marks;
     private final long now;
 
-    /** What each search and its conditions leave: the counts of a screen all ask for the same. */
+    /** Results by search text and conditions, which all counts on a view share. */
     private final Map<Narrowing, List<Seen>> found = new HashMap<>();
 
     Sight(List<Seen> piles, PersonMarks marks, Instant now) {
@@ -58,7 +58,7 @@ final class Sight {
         return new TaskIds(left(filter).map(seen -> seen.pile().ids()).toList());
     }
 
-    /** Only as many as reach to the page's end are kept in order. */
+    /** Returns a page, sorting only as many tasks as are needed to reach its end. */
     Page page(Filter filter, Sort sort, int offset, int limit) {
         long wanted = Math.max(1, (long) offset + limit);
         Comparator<Placed> order = Comparator.comparing(Placed::row, sort.order());

@@ -27,10 +27,10 @@ import org.chancery.engine.identity.Duty;
 import org.chancery.engine.inbox.OpenTask.Kind;
 import org.chancery.engine.inbox.OpenTask.Times;
 
-/** Reads open tasks by their ids, each with what its case adds. Every row is reached by an index. */
+/** Loads open tasks by id, together with their case data. All queries use an index. */
 final class TaskReader {
 
-    /** H2 holds each row it finds against the whole list again. */
+    /** Small, because H2 rechecks each matching row against the whole IN list. */
     private static final int AT_ONCE = 32;
 
     private static final int SUSPENDED = 2;
@@ -43,7 +43,7 @@ final class TaskReader {
               left join CH_CASE c on c.ROOT_ID_ = e.ROOT_PROC_INST_ID_
             where t.PROC_DEF_ID_ is not null and t.ID_ in\s""";
 
-    /** @param root empty text, like {@code caseDefinition}, if the task belongs to no case */
+    /** @param root empty, like {@code caseDefinition}, if the task has no case */
     private record Found(
             Tasks.Task task,
             String instance,
@@ -61,12 +61,12 @@ final class TaskReader {
         this.layouts = layouts;
     }
 
-    /** Of models and forms. */
+    /** Clears the cached model and form layouts. */
     void forget() {
         layouts.forget();
     }
 
-    /** Those that are open, each as a pile of its own. */
+    /** Loads the tasks that are still open, each in its own segment. */
     List<Pile> read(Connection connection, List<String> ids) {
         List<Pile> piles = new ArrayList<>();
         for (int from = 0; from < ids.size(); from += AT_ONCE) {
@@ -86,7 +86,7 @@ final class TaskReader {
                 Optional.ofNullable(row.getTimestamp("DUE_DATE_")).map(Timestamp::toInstant);
         Optional<Instant> promised = Sql.instant(row, "PROMISED_AT_");
         Optional<Instant> due = own.or(() -> promised);
-        // What was overdue before its clock was paused stays so.
+        // A task that was overdue before the clock was paused stays overdue.
         boolean paused = Sql.instant(row, "PAUSED_AT_")
                 .filter(since -> due.filter(since::isAfter).isEmpty())
                 .isPresent();
@@ -116,12 +116,12 @@ final class TaskReader {
         return Objects.requireNonNullElse(row.getString(column), "");
     }
 
-    /** One copy of what thousands of tasks say alike. */
+    /** Interns a value that thousands of tasks share. */
     private static String shared(ResultSet row, String column) throws SQLException {
         return text(row, column).intern();
     }
 
-    /** By process instance and name, of those that a column shows or a search reads. */
+    /** Loads the variables used by columns and search, by process instance and name. */
     private Map<String, Map<String, String>> variables(Connection connection, List<Found> found) {
         Set<String> scopes = new HashSet<>();
         Set<String> names = new HashSet<>();
@@ -179,7 +179,7 @@ final class TaskReader {
         String jurisdiction = found.filedFor()
                 .or(() -> layouts.jurisdiction(found.caseDefinition()).map(ofCase::get))
                 .orElse("");
-        // The case's clock stands still for the office, not for the applicant whom it waits for.
+        // A paused legal clock applies to the office's tasks, not to the applicant's.
         Times times = duty.groups().isEmpty()
                 ? new Times(task.due(), Optional.empty(), false, found.times().suspended())
                 : found.times();

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import org.chancery.engine.casefile.Sql;
 
 /**
- * The table {@code CH_TERM}: the public texts of cases, as a search compares them. It holds nothing that the engine's
- * variables do not, and so nothing personal (I6).
+ * Stores the normalised public texts of cases in {@code CH_TERM}. They are copies of engine variables, so they contain
+ * no personal data (I6).
  */
 final class TermTable {
 
-    /** In code points; PostgreSQL refuses long keys. Longer texts are told apart by their beginning. */
+    /** In code points, because PostgreSQL rejects long keys. Longer texts are matched by their prefix. */
     private static final int LONGEST = 100;
 
     /** A field of the case with this root process instance. */
@@ -27,9 +27,9 @@ final class TermTable {
     }
 
     /**
-     * Whoever writes a case's terms has its row first, so that no two insert the same.
+     * Locks the case row, which prevents duplicate inserts of its terms.
      *
-     * @return when it was filed; empty while that is being done
+     * @return the submission time; empty while the case is being submitted
      */
     Optional<Instant> lock(String rootId) {
         return Sql.ask(
@@ -41,7 +41,7 @@ final class TermTable {
                 .findFirst();
     }
 
-    /** @param text empty if the field has none any more */
+    /** @param text the new value; empty to remove the term */
     void put(String rootId, String field, String text, Instant filed) {
         String term = term(text);
         String row = " where ROOT_ID_ = ? and FIELD_ = ?";
@@ -58,7 +58,7 @@ final class TermTable {
         }
     }
 
-    /** Where just this text stands, the newest cases first. The order is the index's, so nothing is sorted. */
+    /** Finds exact matches, newest case first. This is the index order, so no sort is needed. */
     List<Hit> find(String text, int most) {
         return Sql.ask(
                 connection,

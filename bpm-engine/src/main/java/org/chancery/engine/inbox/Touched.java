@@ -7,7 +7,7 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.engine.image.RowImage;
 
-/** Which tasks and cases some records have changed, by their row images: these miss no way in. */
+/** The tasks and cases that a set of records changed. Derived from row images, which cover every entry point. */
 final class Touched {
 
     private final Set<String> tasks = new HashSet<>();
@@ -15,12 +15,12 @@ final class Touched {
     private final Set<String> erasures = new HashSet<>();
 
     void add(PrivatePart record) {
-        cases.addAll(record.cases()); // for its variables, whose images name no case
+        cases.addAll(record.cases()); // covers variables, whose images do not identify the case
         for (RowImage image : record.images()) {
             switch (image.table().name()) {
                 case "ACT_RU_TASK" -> tasks.add((String) image.key()[0]);
                 case "ACT_RU_IDENTITYLINK" -> {
-                    // Of a candidate that goes the image has only the key; the engine then updates the task too.
+                    // The image of a deleted candidate has only the key, but the engine then also updates the task.
                     if (image.value("TASK_ID_") instanceof String task) {
                         tasks.add(task);
                     }
@@ -32,7 +32,7 @@ final class Touched {
         }
     }
 
-    /** The tasks that have to be read again; some may be new, some gone. */
+    /** Returns the tasks to reload, including created and deleted ones. */
     Set<String> taskIds(Connection connection, Piles piles) {
         Set<String> numbers = new HashSet<>(cases);
         // An applicant has one key for all their cases.

@@ -1,2 +1,2 @@
-/** Finding tasks among many, and acting on many at once. */
+/** Task inboxes: search, filters and bulk actions. */
 package org.chancery.engine.inbox;

@@ -5,9 +5,10 @@ import java.util.Map;
 import org.chancery.engine.CaseHistory.Kind;
 
 /**
- * Whose end set off what happens in a case. A record is one transaction, so all in it follows from the visit that it
- * ends first; that holds across joins, conditions and signals, where no sequence flow tells it. A record that ends
- * nothing first is a job's, and goes on from where the flow into its element came.
+ * Tracks which activity's end triggered each step of a case. A record is one transaction, so everything in it is caused
+ * by the first activity instance that it ends. This also holds across joins, conditions and signals, where no sequence
+ * flow shows the cause. A record that does not start with an end belongs to a job, and inherits the cause of the flow
+ * into its element.
  */
 final class Causes {
 
@@ -15,7 +16,7 @@ final class Causes {
     private Stay current;
     private long settledFor = -1;
 
-    /** @return null while all follows from the filing */
+    /** @return {@code null} if the cause is the submission of the case */
     Stay ofBeginning(long entry, String element) {
         if (settledFor != entry) {
             settledFor = entry;
@@ -36,7 +37,7 @@ final class Causes {
         arrivals.put(element, current);
     }
 
-    /** At the case's end: all that this followed from. */
+    /** Marks the chain of causes that led to the end of the case. */
     void markCriticalPath() {
         for (Stay stay = current; stay != null; stay = stay.cause) {
             stay.critical = true;

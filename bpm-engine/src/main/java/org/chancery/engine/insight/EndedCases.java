@@ -10,9 +10,9 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.statistics.Reach;
 
 /**
- * The database as an index of the ledger: which cases are asked for, and in which entries they stand.
+ * Finds ended cases and their ledger entries, using the database as an index of the ledger.
  *
- * @param definitions at least one
+ * @param definitions the process definition ids; at least one
  */
 record EndedCases(List<String> definitions, Period period, Reach reach) {
 
@@ -26,7 +26,7 @@ record EndedCases(List<String> definitions, Period period, Reach reach) {
         return Sql.ask(connection, sql, row -> row.getLong(1), values.toArray()).getFirst();
     }
 
-    /** The page that follows the case with this end and number. */
+    /** Returns the page after the case with this end time and number. */
     List<Ended> after(Connection connection, long at, String number, int size) {
         List<Object> values = new ArrayList<>();
         String sql = "select ENDED_AT_, NUMBER_, ROOT_ID_" + from(at, values)

@@ -22,9 +22,9 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * The histories of one shard, read when they are asked for.
+ * Reads the case histories of one shard on demand.
  *
- * @param opening opens a leaf's private part
+ * @param opening decrypts a leaf's private part
  */
 public record InsightDesk(
         String shard,
@@ -34,7 +34,10 @@ public record InsightDesk(
         DeployedModels models)
         implements Insights {
 
-    /** Pages double from one case to this many, so the first is told at once, and few cases take the path of many. */
+    /**
+     * Page sizes double from 1 up to this limit, so the first result is immediate and small data sets exercise paging
+     * too.
+     */
     private static final int LARGEST_PAGE = 200;
 
     @Override
@@ -54,14 +57,14 @@ public record InsightDesk(
         return Mining.of(this, actor, selection, goesOn);
     }
 
-    /** Empty if there is no such version. */
+    /** Returns the query for a selection; empty if the version does not exist. */
     private Optional<EndedCases> cases(Actor actor, Selection selection) {
         Reach reach = transactions.run(connection -> Reach.of(actor));
         return Optional.ofNullable(definitions(selection.service()).get(selection.sha256()))
                 .map(definitions -> new EndedCases(definitions, selection.ended(), reach));
     }
 
-    /** By the hash of their file: several have one where only a form or a text was changed. */
+    /** Returns the definition ids by model hash. Versions share a hash if only a form or a text changed. */
     private Map<String, List<String>> definitions(String service) {
         return transactions
                 .run(connection -> Sql.ask(
@@ -98,7 +101,7 @@ public record InsightDesk(
                 : Plan.NONE;
     }
 
-    /** One record may tell of several cases. */
+    /** Filters by case, because one record may cover several. */
     private Optional<CaseHistory> read(Ended ended, Reading reading, Reach reach) {
         for (long entry : ended.entries()) {
             Told.in(ledger.leaf(entry), opening).stream()

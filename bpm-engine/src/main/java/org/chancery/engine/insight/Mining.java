@@ -13,7 +13,7 @@ import org.chancery.engine.Insights.Analysis;
 import org.chancery.engine.Insights.Bottleneck;
 import org.chancery.engine.Insights.Selection;
 
-/** Folds histories, of one shard or of all, into an analysis; none of them is kept. */
+/** Aggregates the case histories of one or all shards into an analysis, without retaining them. */
 public final class Mining {
 
     private final Times cases = new Times();

@@ -10,10 +10,10 @@ import org.chancery.engine.model.ModelStep;
 import org.chancery.engine.model.ProcessFile;
 
 /**
- * What records leave to the model that they name.
+ * The model information that records omit.
  *
- * @param steps by element
- * @param targets the element to which each sequence flow leads
+ * @param steps the steps by element id
+ * @param targets the target element of each sequence flow
  */
 record Plan(Map<String, Step> steps, Map<String, String> targets) {
 

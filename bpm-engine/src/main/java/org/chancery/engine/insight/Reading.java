@@ -18,10 +18,10 @@ import org.chancery.engine.CaseHistory.Ruling;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.Cases.Status;
 
-/** Makes the history of one case of its transitions (docs/ARCHITECTURE.md, "Record"), given in the ledger's order. */
+/** Builds a case's history from its transitions, added in ledger order (docs/ARCHITECTURE.md, "Record"). */
 final class Reading {
 
-    /** How the engine names what it puts around the instances of an activity. */
+    /** The engine's id suffix for the scope around a multi-instance activity. */
     private static final String BODY = "#multiInstanceBody";
 
     private record Happened(long entry, Instant at, Act act, Stay stay) {}
@@ -41,7 +41,7 @@ final class Reading {
     private Instant now = Instant.MIN;
     private boolean over;
 
-    /** @param plans by the hash of the model */
+    /** @param plans looks up a model by its hash */
     Reading(String service, Function<String, Plan> plans) {
         this.service = service;
         this.plans = plans;
@@ -132,9 +132,10 @@ final class Reading {
     }
 
     /**
-     * Empty if the records told nothing of the process.
+     * Builds the history; empty if the records contain no transition of the process.
      *
-     * @param seen the steps that the reader may know of; flows would tell of the others, so they come only with all
+     * @param seen the steps that the user may see. Flows would reveal hidden steps, so they are included only if all
+     *     are visible.
      */
     Optional<CaseHistory> history(String pseudonym, String shard, Predicate<Step> seen) {
         if (begun == null) {

@@ -9,13 +9,13 @@ import org.chancery.engine.CaseHistory.Ruling;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseHistory.Visit;
 
-/** A visit while its case's records are being read. */
+/** The mutable state of an activity instance while its case's records are read. */
 final class Stay {
 
-    /** The record that began it. */
+    /** The index of the record that started it. */
     final long entry;
 
-    /** The visit whose end set it off; null if the filing did. */
+    /** The activity instance whose end triggered it; {@code null} if the submission did. */
     final Stay cause;
 
     final List<Ruling> rulings = new ArrayList<>();

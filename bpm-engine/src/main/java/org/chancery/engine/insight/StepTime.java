@@ -6,7 +6,7 @@ import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseHistory.Visit;
 import org.chancery.engine.Insights.Bottleneck;
 
-/** Adds up where the time of one step goes. */
+/** Accumulates the waiting, working, critical-path and rework time of one step. */
 final class StepTime {
 
     private final Step step;
@@ -22,7 +22,7 @@ final class StepTime {
         this.step = step;
     }
 
-    /** @param visits all that one case made to it */
+    /** @param visits all instances of the step in one case */
     void add(List<Visit> visits) {
         criticalCases += visits.stream().anyMatch(Visit::critical) ? 1 : 0;
         visits.forEach(this::add);

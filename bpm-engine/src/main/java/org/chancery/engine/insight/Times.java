@@ -8,7 +8,7 @@ import org.chancery.engine.Durations;
 import org.chancery.engine.Durations.Band;
 import org.chancery.engine.statistics.Bands;
 
-/** Durations as they come, in the bands in which the database would count them. */
+/** Accumulates durations in the same histogram buckets that the database queries use. */
 final class Times {
 
     private final Map<Integer, Band> bands = new HashMap<>();
@@ -18,7 +18,7 @@ final class Times {
         add(time, false);
     }
 
-    /** @param over whether it is above a target: the band in which that lies is split there */
+    /** @param over whether the duration exceeds a target; the bucket that contains the target is split there */
     void add(Duration time, boolean over) {
         Band one = new Band(2 * Bands.number(time.toMillis()) + (over ? 1 : 0), 1, time.toMillis());
         bands.merge(one.number(), one, Band::plus);

@@ -11,12 +11,12 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.gate.PrivatePart;
 import org.chancery.ledger.Leaf;
 
-/** One transition, with the head of its record, which says for it what it does not say itself. */
+/** A transition with its record's header, which supplies the members that the transition omits. */
 record Told(long entry, JsonNode head, JsonNode own) {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** @param opening is asked only where the transitions were too many for the public part */
+    /** @param opening called only if the transitions did not fit in the public part */
     static List<Told> in(Leaf leaf, Function<Leaf, Optional<PrivatePart>> opening) {
         try {
             JsonNode head = JSON.readTree(leaf.publicPart());
@@ -34,7 +34,7 @@ record Told(long entry, JsonNode head, JsonNode own) {
         }
     }
 
-    /** Empty if it has no such member. */
+    /** Returns a member as text; empty if it is missing. */
     String text(String member) {
         return own.path(member).asText("");
     }

@@ -11,10 +11,10 @@ import org.chancery.engine.Insights.Analysis;
 import org.chancery.engine.Insights.Passage;
 import org.chancery.engine.Insights.Variant;
 
-/** Sorts cases into variants. */
+/** Groups cases into process variants. */
 final class Variants {
 
-    /** Maps and sets are equal in whatever order they were filled; the first case's is kept for display. */
+    /** Equality ignores the order of steps and flows. The first case's order is used for display. */
     private record Way(Map<String, Passage> steps, Set<String> flows, Status outcome) {}
 
     private final Map<Way, Times> ways = new LinkedHashMap<>();

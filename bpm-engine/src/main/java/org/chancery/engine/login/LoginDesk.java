@@ -16,7 +16,10 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.engine.identity.Acting;
 import org.chancery.ledger.PersonKeys;
 
-/** The face of log-ins. Its transitions are of no case: {@code logins}, {@code passkey-added}, {@code passkey-removed}. */
+/**
+ * Stores logins and passkeys. Its transitions have no case: {@code logins}, {@code passkey-added} and
+ * {@code passkey-removed}.
+ */
 public final class LoginDesk implements Logins {
 
     private static final int LONGEST_PAGE = 200;

@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.chancery.engine.casefile.FieldSeal;
 import org.chancery.ledger.PersonKeys;
 
-/** Seals and opens texts for one act, asking for each person's key once. Not safe for use by many threads. */
+/** Encrypts and decrypts login data for one command, fetching each subject key once. Not thread-safe. */
 final class LoginSeals {
 
-    /** The key of what belongs to no account. */
+    /** The subject whose key encrypts entries without an account. */
     private static final String STRANGERS = "logins-of-strangers";
 
     private final PersonKeys keys;
@@ -21,7 +21,7 @@ final class LoginSeals {
         this.keys = keys;
     }
 
-    /** With keys for all of these who were not erased. Making one waits for a quorum: before the transaction, then. */
+    /** Creates missing keys, except for erased persons. This waits for a quorum, so call it before the transaction. */
     static LoginSeals making(PersonKeys keys, Stream<String> persons) {
         LoginSeals seals = new LoginSeals(keys);
         List<String> lacking = persons.map(LoginSeals::holder)
@@ -35,8 +35,8 @@ final class LoginSeals {
     }
 
     /**
-     * @param place names the row, so that the text opens in no other
-     * @return nothing of somebody who was erased
+     * @param place binds the ciphertext to its row
+     * @return an empty array if the person was erased
      */
     byte[] seal(String person, String place, String text) {
         return key(holder(person))

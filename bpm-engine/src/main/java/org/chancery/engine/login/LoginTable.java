@@ -14,7 +14,7 @@ import org.chancery.engine.Logins.Seen;
 import org.chancery.engine.Logins.Way;
 import org.chancery.engine.casefile.Sql;
 
-/** {@code CH_LOGIN}, to which rows are only added, and {@code CH_LOGIN_GUEST}. */
+/** Accesses the append-only table {@code CH_LOGIN} and {@code CH_LOGIN_GUEST}. */
 record LoginTable(Connection connection, LoginSeals seals) {
 
     boolean has(String report) {
@@ -97,6 +97,6 @@ record LoginTable(Connection connection, LoginSeals seals) {
     }
 
     private static String id(String report, int place) {
-        return report + "/" + (1000 + place); // of one length, so that they sort as they came
+        return report + "/" + (1000 + place); // fixed width, so ids sort in insertion order
     }
 }

@@ -11,8 +11,8 @@ import org.chancery.engine.Logins.Use;
 import org.chancery.engine.casefile.Sql;
 
 /**
- * {@code CH_PASSKEY}. Name and credential are sealed together under their person's key, so whoever can write to the
- * database cannot give anybody a passkey.
+ * Accesses {@code CH_PASSKEY}. Name and credential are encrypted together with the owner's subject key, so write access
+ * to the database is not enough to add a passkey.
  */
 record PasskeyTable(Connection connection, LoginSeals seals) {
 
@@ -36,7 +36,7 @@ record PasskeyTable(Connection connection, LoginSeals seals) {
         return Sql.change(connection, "delete from CH_PASSKEY where ID_ = ? and PERSON_ = ?", id, person) > 0;
     }
 
-    /** Nodes report in any order; the counter never goes back. */
+    /** Records a use. Nodes may report out of order, but the counter never decreases. */
     void used(Use use) {
         Sql.change(
                 connection,

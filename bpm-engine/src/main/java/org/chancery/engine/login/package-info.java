@@ -1,2 +1,2 @@
-/** Who signed in, how and from where, and the passkeys with which they may. */
+/** The login audit trail and users' passkeys. */
 package org.chancery.engine.login;

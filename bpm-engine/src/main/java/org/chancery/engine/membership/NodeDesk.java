@@ -28,13 +28,13 @@ import org.chancery.ledger.Roster.Objection;
 import org.chancery.ledger.Voucher;
 
 /**
- * Where orders about nodes are kept and decided, on the node that leads. Records tell of them as {@code nodes-proposed},
- * {@code nodes-declined} and {@link Roster#ORDERED}: the {@code list} that is changed, the {@code changes} whole, and of
- * each person a name that only this order has, the node that vouches for them, and its signature.
+ * Stores and decides membership changes on the leader. They are recorded as {@code nodes-proposed},
+ * {@code nodes-declined} and {@link Roster#ORDERED}. Records contain the affected {@code list}, the full
+ * {@code changes} and, for each person, a per-change pseudonym, the attesting node and its signature.
  */
 public final class NodeDesk {
 
-    /** Longer ones no register takes. A line with a certificate has some 500 characters. */
+    /** The maximum that a register accepts. A line with a certificate has about 500 characters. */
     private static final int LONGEST_LINE = 1_000;
 
     private final Transactions transactions;
@@ -53,7 +53,7 @@ public final class NodeDesk {
         return upgrades.version();
     }
 
-    /** The newest first. */
+    /** Returns the membership changes, newest first. */
     public List<Order> orders() {
         return transactions.run(connection -> {
             NodeRegister register = new NodeRegister(connection);
@@ -73,7 +73,7 @@ public final class NodeDesk {
                 decision.map(NodeRegister.Decision::step));
     }
 
-    /** Vouches for whoever confirms an order here, after they have read these changes. */
+    /** Signs the approval of an administrator who confirms on this node after reviewing these changes. */
     public Voucher vouch(Actor actor, String number, List<String> changes) {
         requireAdministrator(actor);
         NodeRegister.Kept kept = transactions.run(connection -> kept(new NodeRegister(connection), number));
@@ -83,13 +83,13 @@ public final class NodeDesk {
         return roster.confirm(kept.order(), kept.voucher(), actor.personId());
     }
 
-    /** The same for whoever proposes one. */
+    /** Signs the approval of an administrator who proposes a change on this node. */
     public Voucher vouch(Actor actor, NodeOrder order) {
         requireAdministrator(actor);
         return roster.propose(order, actor.personId());
     }
 
-    /** @return the order's number */
+    /** @return the number of the proposal */
     public String propose(Actor actor, NodeOrder order, Voucher voucher) {
         requireAdministrator(actor);
         if (order.changes().stream().anyMatch(line -> line.length() > LONGEST_LINE)) {
@@ -110,7 +110,7 @@ public final class NodeDesk {
         });
     }
 
-    /** The number of the order that was proposed under this voucher. */
+    /** Returns the number of the proposal that was made with this approval. */
     public String proposed(Voucher voucher) {
         return transactions.run(connection -> new NodeRegister(connection)
                 .newest().stream()
@@ -120,7 +120,7 @@ public final class NodeDesk {
                         .orElseThrow(() -> new NotFound("order", voucher.member())));
     }
 
-    /** @param node at which they are signed in */
+    /** @param node the node where the actor is signed in */
     public void decline(Actor actor, String number, String node) {
         requireAdministrator(actor);
         act(actor, connection -> {
@@ -149,7 +149,7 @@ public final class NodeDesk {
             decide(register, kept, true, step(actor, voucher.member()));
             Map<String, Object> told = roster.told(kept.order(), kept.voucher(), voucher);
             if (told.get("generation") instanceof String generation) {
-                new RegisterTables(connection).enter("group-key", generation, "renewed"); // told by this record
+                new RegisterTables(connection).enter("group-key", generation, "renewed"); // covered by this record
             }
             Transition ordered = transition(Roster.ORDERED);
             told.forEach(ordered::with);
@@ -161,7 +161,7 @@ public final class NodeDesk {
 
     private static void decide(NodeRegister register, NodeRegister.Kept kept, boolean ordered, Step step) {
         if (!register.decide(kept, ordered, step)) {
-            throw new NotCurrent(null); // somebody decided at this moment
+            throw new NotCurrent(null); // decided concurrently
         }
     }
 

@@ -15,7 +15,7 @@ import org.chancery.engine.register.RegisterTables;
 import org.chancery.ledger.NodeOrder;
 import org.chancery.ledger.Voucher;
 
-/** Orders about nodes and what became of them, in the gated registers: in rebuild and audit like every row of the engine. */
+/** Stores membership changes and their decisions in gated registers, so rebuilds and audits cover them. */
 final class NodeRegister {
 
     private static final int SHOWN = 50;
@@ -34,10 +34,10 @@ final class NodeRegister {
         this.registers = new RegisterTables(connection);
     }
 
-    /** An order as it was proposed. */
+    /** A proposed membership change. */
     record Kept(String number, NodeOrder order, Step step, Voucher voucher) {}
 
-    /** @param ordered or else declined */
+    /** @param ordered {@code false} if declined */
     record Decision(boolean ordered, Step step) {}
 
     String propose(NodeOrder order, Step step, Voucher voucher) {
@@ -92,7 +92,7 @@ final class NodeRegister {
                 .map(value -> new Decision(Boolean.parseBoolean(value.get("ordered")), step(value)));
     }
 
-    /** @return false, with nothing changed, if it was decided before, or another order changed the same list */
+    /** @return {@code false}, without changes, if it is already decided or another proposal changed the same list */
     boolean decide(Kept order, boolean ordered, Step step) {
         String value = write(Map.of(
                 "ordered", String.valueOf(ordered),

@@ -6,7 +6,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.Nodes;
 
-/** A node that belongs to no cluster: there is nothing to order. */
+/** The node service outside a cluster. Rejects all membership changes. */
 public record SingleNode(Upgrades upgrades) implements Nodes {
 
     @Override

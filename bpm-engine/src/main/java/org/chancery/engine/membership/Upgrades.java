@@ -24,8 +24,9 @@ import org.chancery.ledger.Roster;
 import org.chancery.ledger.Roster.Objection;
 
 /**
- * Puts later versions of the schema in force (ADR 0030): in a cluster by an order of two administrators, once every node
- * has said that it has that version; on a single node, and in a further shard, as soon as it is due.
+ * Activates newer schema versions (ADR 0030). In a cluster, this needs the approval of two administrators, and every
+ * node must confirm that it supports the version. A standalone node upgrades automatically, and additional shards
+ * follow the main shard.
  */
 public final class Upgrades implements Runnable {
 
@@ -39,7 +40,7 @@ public final class Upgrades implements Runnable {
     private final IntSupplier due;
     private Optional<Runnable> waiting = Optional.empty();
 
-    /** @param main for a further shard, the version that is in force in the main one; empty for that itself */
+    /** @param main supplies the main shard's active version; empty for the main shard itself */
     public Upgrades(
             Transactions transactions, Clock clock, Optional<Members> members, Supplier<Optional<Integer>> main) {
         this.transactions = transactions;
@@ -49,7 +50,7 @@ public final class Upgrades implements Runnable {
         members.ifPresent(Upgrades::answer);
     }
 
-    /** Tells the others which versions this program has. So does a log-only node: it may be given a database any day. */
+    /** Answers other nodes' version queries. Log-only nodes do so too, because they may get a database later. */
     public static void answer(Members others) {
         others.answer(TOPIC, question -> hash(ByteBuffer.wrap(question).getInt()));
     }
@@ -62,13 +63,13 @@ public final class Upgrades implements Runnable {
         return new Nodes.Version(transactions.run(VersionInForce::of), KNOWN.newest());
     }
 
-    /** Does this once the program's newest version is in force: now, or in a later round. */
+    /** Runs the action once the latest version is active: immediately or in a later background run. */
     public synchronized void whenNewest(Runnable act) {
         waiting = Optional.of(act);
         run();
     }
 
-    /** Records what is due without an order, and does what has waited for it. */
+    /** Performs any automatic upgrade, then runs the action that was waiting for it. */
     @Override
     public synchronized void run() {
         int version = due.getAsInt();
@@ -89,7 +90,7 @@ public final class Upgrades implements Runnable {
         }
     }
 
-    /** What speaks against ordering this version now. A node that does not answer does not have it. */
+    /** Returns the reason why this upgrade cannot be approved now. An unreachable node counts as outdated. */
     Optional<Objection> objection(int version) {
         int inForce = version().inForce();
         if (version <= inForce) {
@@ -117,7 +118,7 @@ public final class Upgrades implements Runnable {
         }
     }
 
-    /** Makes the running transaction the record of kind {@code schema}, unless the version is in force. */
+    /** Activates the version, if needed, making the current transaction a record of kind {@code schema}. */
     void raise(Connection connection, int version) {
         VersionInForce.raise(connection, version).ifPresent(told -> {
             Transition changed = new Transition(VersionInForce.CHANGED, clock.instant());

@@ -9,7 +9,7 @@ import org.chancery.engine.Shards;
 import org.chancery.engine.register.RegisterTables;
 import org.chancery.engine.shard.Jurisdictions;
 
-/** A shard's outbox and inbox, in one of its transactions. What a message says stands in the ledger, not here. */
+/** A shard's outbox and inbox, scoped to one transaction. Message content is stored only in the ledger. */
 final class Mailboxes {
 
     private static final String OUTBOX = "message-outbox";
@@ -19,12 +19,14 @@ final class Mailboxes {
     private final RegisterTables rows;
 
     /**
-     * @param sender number of the case that sent it
-     * @param shard that the recipient's number names
+     * @param sender the number of the sending case
+     * @param shard the shard encoded in the recipient's case number
      */
     record Envelope(String id, String sender, String shard) {
 
-        /** The main shard refuses what names none; it alone is sure which there are. */
+        /**
+         * Messages for an unknown shard go to the main shard for rejection; only it has the authoritative shard list.
+         */
         String answeredBy(Jurisdictions known) {
             return known.byShard().containsKey(shard) ? shard : Shards.MAIN;
         }
@@ -47,15 +49,15 @@ final class Mailboxes {
         return outgoing;
     }
 
-    /** @return false if it has left the outbox before */
+    /** @return {@code false} if the message was already removed from the outbox */
     boolean settle(String id) {
         return rows.remove(OUTBOX, id);
     }
 
     /**
-     * Notes for ever which record tells what became of a message.
+     * Permanently stores which record contains a message's outcome.
      *
-     * @return false if it was answered before
+     * @return {@code false} if the message already has an outcome
      */
     boolean answer(String id, UUID record) {
         return rows.enter(INBOX, id, record.toString());

@@ -16,16 +16,17 @@ import org.chancery.engine.shard.ShardMarks;
 import org.chancery.ledger.Leaf;
 
 /**
- * A message as the sender's ledger has it. Its name is public; to whom it goes and what it carries, the record commits to.
+ * A message between cases, as recorded in the sender's ledger. Its name is public; the recipient and the fields appear
+ * only as commitments.
  *
- * @param leaf that tells of it
- * @param place of its transition there
- * @param recipient what the sender takes for the other case's number
- * @param fields texts, numbers and truth values by name
+ * @param leaf the leaf that records it
+ * @param place the index of its transition in that leaf
+ * @param recipient the recipient's case number, as given by the sender
+ * @param fields strings, numbers and booleans by name
  */
 record Message(String id, String name, Leaf leaf, int place, String recipient, Map<String, Object> fields) {
 
-    /** The field that every message carries: the number of the case that sent it, for an answer. */
+    /** The field that holds the sending case's number, for replies. Present in every message. */
     static final String SENDER = "sender";
 
     static final Comparator<Message> AS_SENT =
@@ -37,10 +38,10 @@ record Message(String id, String name, Leaf leaf, int place, String recipient, M
     private static final String SENT = "message-sent";
     private static final String FACT = "facts.";
 
-    /** No variable is called so. */
+    /** Cannot collide with a variable name. */
     private static final String RECIPIENT = "message-recipient";
 
-    /** What the record of the sender's transaction has to tell. */
+    /** Creates the transition for the sender's record. */
     static Transition sent(
             CaseTransitions sender,
             Mailboxes.Envelope envelope,
@@ -52,7 +53,9 @@ record Message(String id, String name, Leaf leaf, int place, String recipient, M
         return sent.withholding(FACT + SENDER, envelope.sender()).withholding(FACT + RECIPIENT, recipient);
     }
 
-    /** @throws EngineException.Failed if no record of that case tells of it: a row alone sends nothing */
+    /**
+     * @throws EngineException.Failed if no record of the case contains the message; an outbox row alone is not trusted
+     */
     static Message read(ShardCopy from, Mailboxes.Envelope envelope) {
         return from.read(rows -> new CaseLeaves(rows).of(envelope.sender())).reversed().stream()
                 .map(from.ledger()::leaf)
@@ -78,9 +81,9 @@ record Message(String id, String name, Leaf leaf, int place, String recipient, M
     }
 
     /**
-     * Why it was refused, as the other shard's leaf says; empty if it was received.
+     * Returns the rejection reason from the recipient shard's leaf; empty if the message was received.
      *
-     * @throws EngineException.Failed if that leaf says neither: a row alone settles nothing
+     * @throws EngineException.Failed if the leaf has neither outcome; an inbox row alone is not trusted
      */
     Optional<String> refusalIn(ShardCopy to, Leaf answer) {
         JsonNode told = to.transitions(answer).stream()
@@ -95,7 +98,7 @@ record Message(String id, String name, Leaf leaf, int place, String recipient, M
                 && id.equals(transition.path("message").asText());
     }
 
-    /** Makes a transition one about this message. */
+    /** Adds this message's id and name to a transition. */
     Transition toldBy(Transition transition) {
         return transition.with("message", id).with("name", name);
     }

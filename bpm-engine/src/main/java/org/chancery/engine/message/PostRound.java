@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One round of a shard's leader: takes in what any shard has for this one, and records what became of its own messages. A
- * message or a shard that fails keeps no other one. For one thread at a time.
+ * A background task on a shard's leader. It receives messages from all shards and records the outcomes of this shard's
+ * own messages. A failing message or shard does not block unrelated ones. Not thread-safe.
  */
 public final class PostRound implements Runnable {
 
@@ -34,7 +34,7 @@ public final class PostRound implements Runnable {
     private final Transactions transactions;
     private final Receiving receiving;
 
-    /** What failed in the last round is not logged again. */
+    /** Failures of the previous run, which are not logged again. */
     private Set<String> failedBefore = Set.of();
 
     private final Set<String> failed = new HashSet<>();
@@ -66,7 +66,7 @@ public final class PostRound implements Runnable {
                 .forEach(envelope ->
                         attempt("the message " + envelope.id(), () -> due.add(Message.read(from, envelope))));
         due.sort(Message.AS_SENT);
-        Set<List<String>> heldUp = new HashSet<>(); // no message overtakes one of its name to the same case
+        Set<List<String>> heldUp = new HashSet<>(); // preserves order per recipient and message name
         for (Message message : due) {
             List<String> queue = List.of(message.recipient(), message.name());
             attempt("the message " + message.id(), () -> {

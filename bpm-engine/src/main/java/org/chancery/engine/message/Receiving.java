@@ -23,7 +23,7 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.runtime.Incident;
 
-/** Hands a message to a case of this shard, once that waits for it. */
+/** Delivers a message to a case in this shard once the case is waiting for it. */
 final class Receiving {
 
     private static final String INCIDENT = "failedMessage";
@@ -40,7 +40,7 @@ final class Receiving {
         this.clock = clock;
     }
 
-    /** @return whether it has its answer now; if not, it is to be offered again */
+    /** @return whether the message was delivered or rejected; if not, the caller must retry later */
     boolean offer(ShardCopy from, Message message) {
         UUID record = UUID.randomUUID();
         try {
@@ -69,7 +69,7 @@ final class Receiving {
         return true;
     }
 
-    /** In the case's own process or one that it called; of several, the one that has waited longest. */
+    /** Finds the oldest matching subscription in the case's root process or a called process. */
     private Optional<EventSubscription> waiting(CaseFile file, Message message) {
         return runtime.createProcessInstanceQuery().rootProcessInstanceId(file.rootId()).active().list().stream()
                 .flatMap(process -> runtime
@@ -82,7 +82,7 @@ final class Receiving {
                 .min(Comparator.comparing(EventSubscription::getCreated));
     }
 
-    /** The recipient's model says what a message may set. */
+    /** Delivers the message, setting only the variables that the recipient's model allows. */
     private void deliver(Message message, EventSubscription there) {
         String definition = runtime.createProcessInstanceQuery()
                 .processInstanceId(there.getProcessInstanceId())
@@ -94,7 +94,7 @@ final class Receiving {
         runtime.messageEventReceived(message.name(), there.getExecutionId(), taken);
     }
 
-    /** Nobody waits for this transaction, so the case has to show that it is stuck. */
+    /** Raises an incident on the case, because no caller would see the failure. */
     private Optional<Incident> raiseIncident(Connection connection, Message message, EngineException failed) {
         return new CaseTable(connection)
                 .byNumber(message.recipient())
@@ -103,7 +103,7 @@ final class Receiving {
                 .map(there -> runtime.createIncident(INCIDENT, standing(there), message.id(), failed.code()));
     }
 
-    /** An incident needs an element; what waits for a whole scope stands at none itself. */
+    /** An incident needs an activity, but the execution of a scope-level subscription has none itself. */
     private static String standing(EventSubscription there) {
         ExecutionEntity at =
                 Context.getCommandContext().getExecutionManager().findExecutionById(there.getExecutionId());

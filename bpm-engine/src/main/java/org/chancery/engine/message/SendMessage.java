@@ -21,13 +21,13 @@ import org.operaton.bpm.engine.delegate.JavaDelegate;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
-/** The work {@code ${sendMessage}}: the message is sent if, and only if, the sender's transaction commits. */
+/** Implements {@code ${sendMessage}}. The message is sent if and only if the sender's transaction commits. */
 public final class SendMessage implements JavaDelegate {
 
     private final OwnShard shard;
     private final Function<DelegateExecution, Optional<String>> cases;
 
-    /** @param cases the number of the case that an execution belongs to */
+    /** @param cases resolves an execution to its case number */
     public SendMessage(OwnShard shard, Function<DelegateExecution, Optional<String>> cases) {
         this.shard = shard;
         this.cases = cases;
@@ -54,7 +54,7 @@ public final class SendMessage implements JavaDelegate {
                 new CaseTransitions(connection, ((ExecutionEntity) execution).getRootProcessInstanceId());
         Map<String, Object> fields = values(execution, model.fieldsAt(execution.getCurrentActivityId()));
         sender.add(Message.sent(sender, envelope, sending.name(), recipient, fields)
-                .with("shard", envelope.answeredBy(shard.jurisdictions(connection)))); // never what somebody typed
+                .with("shard", envelope.answeredBy(shard.jurisdictions(connection)))); // a known shard name, never user input
     }
 
     private static Map<String, Object> values(DelegateExecution execution, Set<String> names) {
@@ -65,7 +65,7 @@ public final class SendMessage implements JavaDelegate {
         return values;
     }
 
-    /** A moment travels as text (RFC 3339), and so does a whole number that JSON would round (RFC 8785 §3.2.2.3). */
+    /** Converts dates (RFC 3339), and integers that JSON would round (RFC 8785 §3.2.2.3), to strings. */
     private static Object carried(Object value) {
         return switch (value) {
             case Date moment -> moment.toInstant().toString();

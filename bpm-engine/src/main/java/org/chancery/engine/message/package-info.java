@@ -1,14 +1,14 @@
 /**
- * Messages from one case to another, in whichever shards they lie, each delivered exactly once (ADR 0028). It takes three
- * records, and whoever leads after a failure goes on from the last:
+ * Exactly-once messages between cases, within or across shards (ADR 0028). Delivery takes three records; after a
+ * failure, the new leader resumes from the last one:
  *
  * <ol>
- *   <li>{@code message-sent}, in the sender's own transaction, which puts it into its shard's outbox;
- *   <li>{@code message-received}, in the transaction that moves the recipient and notes the message in its shard's inbox,
- *       citing the first; or {@code message-refused} if there is no such case, or it has ended;
- *   <li>{@code message-delivered} or {@code message-returned} at the sender, citing the second; it leaves the outbox.
+ *   <li>{@code message-sent}, in the sender's transaction, which adds the message to its shard's outbox;
+ *   <li>{@code message-received}, which cites the first record, advances the recipient and adds the message to its
+ *       shard's inbox; or {@code message-refused} if the case does not exist or has ended;
+ *   <li>{@code message-delivered} or {@code message-returned} at the sender, which cites the second record and clears
+ *       the outbox entry.
  * </ol>
- *
- * Nothing travels between nodes for it: each shard's leader reads the other shard from its own node's copy.
+ * No extra network calls are needed: each shard's leader reads the other shard from its local replica.
  */
 package org.chancery.engine.message;

@@ -42,10 +42,9 @@ import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 
 /**
- * What the engine's parser made of a model, looked at after the rules have read its text: a second lock, which does not
- * depend on how the model spelt it. Listed is what an activity may be; shell, mail, script and Java
- * classes are not. Listeners and the values of parameters are no activities: {@link ConfinedExpressions} and
- * {@link ConfinedScripts} confine those.
+ * Checks the activity behaviours of a parsed model against an allowlist, which excludes shell, mail, script and Java
+ * class tasks. This is a second line of defence after the XML rules, independent of how the model is written. Listeners
+ * and parameter values are restricted by {@link ConfinedExpressions} and {@link ConfinedScripts}.
  */
 final class Behaviours {
 
@@ -87,7 +86,7 @@ final class Behaviours {
 
     private Behaviours() {}
 
-    /** @return a finding for every activity, however deep, that would run something else */
+    /** @return a finding for each activity, at any depth, whose behaviour is not allowed */
     static Stream<Finding> refused(String resource, ScopeImpl scope) {
         return scope.getActivities().stream()
                 .flatMap(activity -> Stream.concat(refusedItself(resource, activity), refused(resource, activity)));

@@ -8,12 +8,12 @@ import org.w3c.dom.NamedNodeMap;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/** Names and walks that every rule over model files needs. */
+/** Namespaces and DOM traversal for the model rules. */
 public final class Bpmn {
 
     public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
 
-    /** The one namespace that models take extensions from; {@link NamespaceRule} refuses the others. */
+    /** The only supported extension namespace; {@link NamespaceRule} rejects others. */
     static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
 
     private Bpmn() {}
@@ -49,7 +49,7 @@ public final class Bpmn {
                 : Optional.empty();
     }
 
-    /** The value of an element's own extension property. */
+    /** Returns the value of an element's own extension property. */
     static Optional<String> property(Element holder, String name) {
         return children(holder)
                 .filter(at -> is(at, "extensionElements"))
@@ -59,7 +59,7 @@ public final class Bpmn {
                 .findFirst();
     }
 
-    /** The id of the BPMN element that an extension property stands in. */
+    /** Returns the id of the BPMN element that owns an extension property. */
     static String holderOf(Element property) {
         return holder(property).map(holder -> holder.getAttribute("id")).orElse("");
     }
@@ -73,7 +73,7 @@ public final class Bpmn {
         return node instanceof Element holder ? Optional.of(holder) : Optional.empty();
     }
 
-    /** The id of the element or of the nearest one around it, which is what an analyst sees on the diagram. */
+    /** Returns the id of the element or its nearest ancestor with one, which an analyst can find on the diagram. */
     static String idOf(Element element) {
         for (Node node = element; node instanceof Element at; node = node.getParentNode()) {
             if (at.hasAttribute("id")) {

@@ -11,25 +11,25 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.casefile.Transactions;
 
-/** Asks what {@link DeploymentGuard} asks, and more. It only reads, so a standby answers too. */
+/** Runs the checks of {@link DeploymentGuard} and additional ones. Read-only, so it also works on a standby. */
 public final class CheckDesk implements Checks {
 
-    /** What is to be looked at, and keeps nothing from being put in force. */
+    /** Rules whose findings do not block a release. */
     private static final List<Rule> WARNINGS = List.of(new LatestDecisionRule(), TableRule.WARNINGS);
 
     private final Transactions transactions;
     private final ModelCheck check;
     private final Consumer<Actor> admission;
 
-    /** Errors for what is put in force through the workbench. A direct deployment is not asked for these. */
+    /** Rules that block a release from the workbench. They do not apply to direct deployments. */
     private final List<Rule> ofServices;
 
-    /** @param admission throws for whoever may not ask */
+    /** @param admission throws if the actor is not authorised */
     public CheckDesk(Transactions transactions, ModelCheck check, EngineConfig config, Consumer<Actor> admission) {
         this.transactions = transactions;
         this.check = check;
         this.admission = admission;
-        // An engine without a calendar can start no clock: it runs processes, and is no public office.
+        // Without a calendar there are no legal clocks, so the public service rules do not apply.
         this.ofServices = config.counting().isPresent() ? List.of(new ServiceRule(config.services())) : List.of();
     }
 

@@ -16,8 +16,8 @@ import org.chancery.engine.model.standard.Alternatives.Among;
 import org.w3c.dom.Element;
 
 /**
- * A gateway without a default has a flow for each answer of the form or table right before it. Whatever stood between
- * the two could change the answer, so further back nothing is certain, and nothing is said.
+ * Requires a gateway without a default flow to cover every result of the form or decision table directly before it.
+ * Earlier steps are not checked, because steps in between could change the value.
  */
 final class ChoiceRule implements Rule {
 
@@ -61,10 +61,10 @@ final class ChoiceRule implements Rule {
                 flows.stream().map(flow -> condition(flow).orElse("")).toList());
     }
 
-    /** @param read the results of each output that was asked for: many steps may ask one long table */
+    /** @param read the values of each requested output, since many steps may use the same large table */
     private record Answers(Files files, Map<String, Decision> tables, Map<String, List<String>> read) {
 
-        /** The texts that a step may leave in a variable; none if that is not known. */
+        /** Returns the strings that a step may assign to a variable; empty if unknown. */
         Stream<String> of(Element step, String variable) {
             Optional<String> mapped = Bpmn.all(step)
                     .filter(at -> Bpmn.isExtension(at, "outputParameter"))

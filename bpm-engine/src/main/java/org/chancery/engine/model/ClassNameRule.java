@@ -13,7 +13,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** Models reach code only as {@code ${name}} of work that the node offers, never by a Java class name. */
+/** Allows models to call code only as {@code ${name}} of a registered service task handler, never by class name. */
 final class ClassNameRule implements Rule {
 
     private static final List<String> CLASS_NAMES = List.of("class", "formHandlerClass", "variableMappingClass");
@@ -39,7 +39,7 @@ final class ClassNameRule implements Rule {
         Stream<Finding> attributes = CLASS_NAMES.stream()
                 .flatMap(name -> named(at, name))
                 .map(value -> finding(file, at, "model.class", Map.of("class", value)));
-        // a form field's validator is named by class or bean, and runs at every submit
+        // a form field validator names a class or bean, and runs on every submission
         boolean validator = Bpmn.isExtension(at, "constraint") && "validator".equals(at.getAttribute("name"));
         return validator
                 ? Stream.concat(
@@ -48,7 +48,7 @@ final class ClassNameRule implements Rule {
                 : attributes;
     }
 
-    /** An error code that is the name of an exception's class would catch that exception, refusals included. */
+    /** An error code that is an exception class name would catch that exception, including rejections. */
     private static Stream<Finding> errorCodes(ModelFile file, Element at) {
         return Stream.of(at.getAttribute("errorCode"))
                 .filter(code -> Bpmn.is(at, "error")
@@ -57,7 +57,7 @@ final class ClassNameRule implements Rule {
                 .map(code -> finding(file, at, "model.error-code", Map.of("code", code)));
     }
 
-    /** What no {@code <error>} of the file declares, Operaton takes for the code itself, whatever it names. */
+    /** Operaton treats a reference to an undeclared {@code <error>} as the error code itself. */
     private static Stream<Finding> errorReferences(ModelFile file, Element at, Set<String> declared) {
         return Bpmn.attributes(at)
                 .filter(attribute -> "errorRef".equals(attribute.getLocalName()))
@@ -80,7 +80,7 @@ final class ClassNameRule implements Rule {
                 .map(value -> finding(file, at, "model.delegate", Map.of("delegate", value)));
     }
 
-    /** The attribute as an extension, or without a namespace as on listeners. */
+    /** Returns the attribute's values in the extension namespace and without a namespace, as on listeners. */
     private static Stream<String> named(Element at, String name) {
         Stream<String> plain = at.hasAttribute(name) ? Stream.of(at.getAttribute(name)) : Stream.empty();
         return Stream.concat(Bpmn.extension(at, name).stream(), plain);

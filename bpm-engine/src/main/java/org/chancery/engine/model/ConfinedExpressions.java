@@ -15,9 +15,9 @@ import org.operaton.bpm.engine.impl.el.VariableContextElResolver;
 import org.operaton.bpm.engine.impl.el.VariableScopeElResolver;
 
 /**
- * The engine's expressions at run time, confined a second time: an expression that did not come through a checked
- * deployment (a query, a filter, a variable) is refused when it is read, and Java beans and methods cannot be resolved
- * even if one were not. Work comes before variables, so that no variable can stand in for it.
+ * Restricts expressions at run time, as a second line of defence. Expressions from outside a validated deployment
+ * (queries, filters, variables) are checked when parsed, and bean properties and methods cannot be resolved at all.
+ * Service task handlers resolve before variables, so a variable cannot shadow one.
  */
 public final class ConfinedExpressions extends JuelExpressionManager {
 
@@ -37,7 +37,7 @@ public final class ConfinedExpressions extends JuelExpressionManager {
         return super.createExpression(expression);
     }
 
-    /** Operaton registers functions of clock and user; no model may call them, so none is kept. */
+    /** Ignores Operaton's clock and user functions, which models must not call. */
     @Override
     public void addFunction(String name, Method function) {}
 

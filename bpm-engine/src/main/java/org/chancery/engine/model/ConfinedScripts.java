@@ -14,10 +14,10 @@ import org.operaton.bpm.engine.impl.scripting.engine.OperatonScriptEngineManager
 import org.operaton.bpm.engine.impl.scripting.engine.Resolver;
 import org.operaton.bpm.engine.impl.scripting.engine.ResolverFactory;
 
-/** Script engines at run time: FEEL and no other, whatever lies on the class path. */
+/** Resolves only the FEEL script engine, regardless of the classpath. */
 public final class ConfinedScripts extends DefaultScriptEngineResolver {
 
-    /** The one name that the rules read scripts by: under another one a text would run unread. */
+    /** The only language name that the rules validate. A script under an alias would run unchecked. */
     private static final String FEEL = "feel";
 
     public ConfinedScripts() {
@@ -42,7 +42,7 @@ public final class ConfinedScripts extends DefaultScriptEngineResolver {
         return super.getScriptEngine(language, resolveFromCache);
     }
 
-    /** Scripts stand in the model, where the rules have read them; none is loaded from a file or made by an expression. */
+    /** Allows only inline scripts, which the rules have validated. Scripts from files or expressions are rejected. */
     public static final class InPlace extends ScriptFactory {
         @Override
         public ExecutableScript createScriptFromResource(String language, String resource) {
@@ -64,7 +64,7 @@ public final class ConfinedScripts extends DefaultScriptEngineResolver {
         }
     }
 
-    /** FEEL sees variables only; Operaton would also hand it the execution, whose getters it could follow. */
+    /** Exposes only variables to FEEL. Operaton would also expose the execution and its getters. */
     public static final class VariablesOnly implements ResolverFactory {
         @Override
         public Resolver createResolver(VariableScope scope) {

@@ -10,13 +10,13 @@ import org.operaton.bpm.engine.impl.variable.serializer.VariableSerializers;
 import org.operaton.bpm.engine.variable.value.StringValue;
 
 /**
- * Process variables are text, number, boolean, date or absent. Without a serialiser for anything else the engine
- * refuses Java objects, files and bytes, whichever way they come. Only a decision's result passes, from the decision to
- * the outputs of its own task, unwritten.
+ * Restricts process variables to strings, numbers, booleans, dates and null. The serialisers for Java objects, files
+ * and bytes are removed, so the engine rejects them at every entry point. The only exception is a transient decision
+ * result, which is passed to its task's output parameters.
  */
 public final class ConfinedVariables extends StringValueSerializer {
 
-    /** Longest text in UTF-16 units: the width of the column. */
+    /** Maximum string length in UTF-16 units, which is the column width. */
     public static final int MAX_TEXT = 4_000;
 
     private static final Set<String> REFUSED = Set.of("serializable", "file", "bytes");

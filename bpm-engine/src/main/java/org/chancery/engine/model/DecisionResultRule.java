@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** A decision's result is one small typed value; lists and maps would be kept as serialised Java objects. */
+/** Requires a stored decision result to be a single value. Lists and maps would need Java serialisation. */
 final class DecisionResultRule implements Rule {
 
     @Override

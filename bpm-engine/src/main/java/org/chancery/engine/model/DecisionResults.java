@@ -10,8 +10,8 @@ import org.operaton.bpm.engine.variable.value.ObjectValue;
 import org.operaton.bpm.engine.variable.value.TypedValue;
 
 /**
- * Carries a decision's result from its evaluation to the output parameters of the same task. Operaton sets it as a
- * transient variable of that task; it is never written.
+ * Passes a decision result to the output parameters of its task. Operaton sets it as a transient variable, so it is
+ * never persisted.
  */
 final class DecisionResults extends AbstractTypedValueSerializer<ObjectValue> {
 
@@ -36,7 +36,7 @@ final class DecisionResults extends AbstractTypedValueSerializer<ObjectValue> {
 
     @Override
     public void writeValue(ObjectValue value, ValueFields fields) {
-        // transient: the engine keeps the value itself for as long as the task runs
+        // transient: the engine holds the value in memory while the task runs
     }
 
     @Override

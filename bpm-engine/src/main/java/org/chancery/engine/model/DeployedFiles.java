@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Files of deployments, read and parsed once. A deployment never changes and its id is never used again, so what is
- * kept here never goes stale, not even when the node loses its lead.
+ * Caches the parsed files of deployments. Deployments are immutable and their ids are never reused, so entries stay
+ * valid even when the node loses leadership.
  */
 public final class DeployedFiles {
 
@@ -49,12 +49,12 @@ public final class DeployedFiles {
         this.repository = repository;
     }
 
-    /** Rows from which this was read may have been wrong. */
+    /** Clears the cache, in case it was filled from corrupt rows. */
     public void forget() {
         List.of(deployments, definitions, processes, outlines, forms, texts).forEach(Map::clear);
     }
 
-    /** The process of a definition. */
+    /** Returns the parsed process of a definition. */
     public ProcessFile process(String definitionId) {
         ProcessFile known = processes.get(definitionId);
         if (known != null) {
@@ -72,7 +72,7 @@ public final class DeployedFiles {
         }
     }
 
-    /** The steps of a definition, and what steers them. */
+    /** Returns the steps of a definition and the variables that control them. */
     public Outline outline(String definitionId) {
         Outline known = outlines.get(definitionId);
         if (known != null) {
@@ -97,7 +97,7 @@ public final class DeployedFiles {
         }
     }
 
-    /** A form as the engine reads it, from the deployment of that definition. */
+    /** Returns a parsed form from the definition's deployment. */
     public FormSchema form(String definitionId, String formKey) {
         return forms.computeIfAbsent(definitionId + "/" + formKey, key -> {
             String deploymentId = repository.getProcessDefinition(definitionId).getDeploymentId();
@@ -107,7 +107,7 @@ public final class DeployedFiles {
         });
     }
 
-    /** Keys of the fields that some form of a process lets somebody fill in; what forms only show is derived. */
+    /** Returns the keys of the fields that are editable in any form of the process. Read-only fields are derived. */
     public Set<String> entryFields(String definitionId) {
         ProcessFile process = process(definitionId);
         return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
@@ -118,7 +118,7 @@ public final class DeployedFiles {
                 .collect(Collectors.toSet());
     }
 
-    /** The schema with this key, or with this file name as the modeler's older references have it. */
+    /** Finds a form schema by key or, for older Modeler references, by file name. */
     Optional<String> formText(String deploymentId, String formKey) {
         Optional<String> byFile = text(deploymentId, formKey + ".form");
         if (byFile.isPresent() && schema(byFile.get()).id().equals(formKey)) {
@@ -137,7 +137,7 @@ public final class DeployedFiles {
                 .map(content -> new String(content, StandardCharsets.UTF_8));
     }
 
-    /** The texts of a file; none if it cannot be read: a page shows ids then, and stays. */
+    /** Returns the messages in a file. If it is unreadable, returns none, so pages show ids instead of failing. */
     Map<String, String> texts(String deploymentId, String file) {
         return texts.computeIfAbsent(
                 deploymentId + "/" + file,
@@ -155,7 +155,7 @@ public final class DeployedFiles {
         }
     }
 
-    /** What a stranger needs to read a case: the definition's own file, and the texts deployed with it, by name. */
+    /** Returns the model file and message bundles, by name, that a third party needs to read a case. */
     public Map<String, String> readingMatter(String definitionId) {
         ProcessDefinition definition = repository.getProcessDefinition(definitionId);
         Map<String, String> matter = new HashMap<>();
@@ -167,7 +167,7 @@ public final class DeployedFiles {
         return matter;
     }
 
-    /** When the definition was deployed, as the engine wrote it. */
+    /** Returns the deployment time that the engine stored. */
     public Instant deployedAt(String definitionId) {
         String deployment = repository.getProcessDefinition(definitionId).getDeploymentId();
         return repository
@@ -183,7 +183,7 @@ public final class DeployedFiles {
         return new Edition.Deployed(definition.getKey(), definition.getVersion());
     }
 
-    /** SHA-256 of the definition's file, as records name it. */
+    /** Returns the SHA-256 of the definition's file, as used in records. */
     public String modelHash(String definitionId) {
         return sha256(repository.getProcessDefinition(definitionId));
     }
@@ -200,7 +200,7 @@ public final class DeployedFiles {
                 .findFirst();
     }
 
-    /** The file with this hash from which a process or a decision was deployed. */
+    /** Finds the file of a deployed process or decision by its hash. */
     Optional<byte[]> definitionByHash(String sha256) {
         return repository.createDeploymentQuery().list().stream()
                 .flatMap(deployment -> definitions(deployment.getId()).entrySet().stream())
@@ -209,7 +209,7 @@ public final class DeployedFiles {
                 .findFirst();
     }
 
-    /** Files of a deployment's definitions by their hash. */
+    /** Returns the definition files of a deployment by hash. */
     private Map<String, byte[]> definitions(String deploymentId) {
         Map<String, byte[]> known = definitions.get(deploymentId);
         if (known != null) {

@@ -23,7 +23,7 @@ import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.repository.ProcessApplicationDeployment;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
-/** Models in force, from the engine's repository. */
+/** Provides the deployed models from the engine's repository. */
 public final class DeployedModels implements Models {
 
     private static final Map<String, String> TEXT_FILES = Map.of("zh-CN", "zh_CN", "en", "en");
@@ -45,7 +45,7 @@ public final class DeployedModels implements Models {
         return files;
     }
 
-    /** Rows from which files were read may have been wrong: reads them again. */
+    /** Clears the cached files, in case they were read from corrupt rows. */
     public void forget() {
         files.forget();
     }
@@ -97,7 +97,7 @@ public final class DeployedModels implements Models {
                 deployedBy(deployment.getId()));
     }
 
-    /** The person who asked for the deployment; empty for the node itself. */
+    /** Returns the person who requested the deployment; empty if the node itself deployed it. */
     private String deployedBy(String deploymentId) {
         return engine
                 .getHistoryService()
@@ -117,7 +117,7 @@ public final class DeployedModels implements Models {
         return Acting.as(actor, () -> deploy(name, resources));
     }
 
-    /** Deploys for whoever acts on this thread, or for the node itself if nobody does. */
+    /** Deploys as the current actor, or as the node itself if there is none. */
     public List<Version> deploy(String name, Map<String, byte[]> resources) {
         String deployed = transactions.run(connection -> insert(name, resources));
         return repository.createProcessDefinitionQuery().deploymentId(deployed).list().stream()
@@ -125,7 +125,7 @@ public final class DeployedModels implements Models {
                 .toList();
     }
 
-    /** @return id of the deployment, an older one if nothing was changed since */
+    /** @return the deployment id; that of an existing deployment if nothing has changed */
     private String insert(String name, Map<String, byte[]> resources) {
         engine.getIdentityService()
                 .setAuthenticatedUserId(Acting.current().map(Actor::personId).orElse(null));
@@ -133,7 +133,7 @@ public final class DeployedModels implements Models {
             DeploymentBuilder deployment = repository
                     .createDeployment()
                     .name(name)
-                    // without this source the engine does not compare with what is there
+                    // duplicate filtering requires this source
                     .source(ProcessApplicationDeployment.PROCESS_APPLICATION_DEPLOYMENT_SOURCE)
                     .enableDuplicateFiltering(false);
             resources.forEach((file, content) -> deployment.addInputStream(file, new ByteArrayInputStream(content)));
@@ -169,7 +169,7 @@ public final class DeployedModels implements Models {
     @Override
     public Map<String, String> texts(String definitionId, String languageTag) {
         String ending = "_" + TEXT_FILES.getOrDefault(languageTag, "en") + ".properties";
-        // The engine's own query parses the model: one that cannot be read would fail each list that names its step.
+        // Avoid the engine's query: it parses the model, so an unreadable one would break every list with its steps.
         return transactions
                 .run(connection -> Sql.ask(
                         connection,
@@ -182,7 +182,7 @@ public final class DeployedModels implements Models {
                 .orElseThrow(() -> new EngineException.NotFound("definition", definitionId));
     }
 
-    /** All files that were deployed with a version. */
+    /** Returns all files deployed with a version. */
     public ModelFiles files(Edition.Deployed version) {
         ProcessDefinition definition = Optional.ofNullable(repository
                         .createProcessDefinitionQuery()
@@ -195,7 +195,7 @@ public final class DeployedModels implements Models {
         return ModelFiles.read(files.files(definition.getDeploymentId()));
     }
 
-    /** The newest version of a process, if there is any. */
+    /** Returns the latest version of a process, if any. */
     public Optional<Edition.Deployed> inForce(String service) {
         return Optional.ofNullable(repository
                         .createProcessDefinitionQuery()
@@ -206,7 +206,7 @@ public final class DeployedModels implements Models {
                 .map(newest -> new Edition.Deployed(service, newest.getVersion()));
     }
 
-    /** The newest version of a service in force. */
+    /** Returns the latest version of a service, which must not be suspended. */
     public ProcessDefinition latest(String service) {
         return Optional.ofNullable(repository
                         .createProcessDefinitionQuery()

@@ -14,8 +14,8 @@ import org.operaton.bpm.engine.impl.persistence.deploy.Deployer;
 import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
 
 /**
- * Stands before every deployment, by whichever way it came: refuses it whole unless an analyst or administrator (or the
- * node itself, at its start) asks for it and every rule holds.
+ * Checks every deployment, from any entry point. The whole deployment is rejected unless it passes all rules and comes
+ * from an analyst, an administrator or the node itself at startup.
  */
 public final class DeploymentGuard implements Deployer {
 
@@ -28,11 +28,11 @@ public final class DeploymentGuard implements Deployer {
     @Override
     public void deploy(DeploymentEntity deployment) {
         if (!deployment.isNew()) {
-            return; // read again into the cache; it was checked when it came
+            return; // a cache reload; already validated at deployment
         }
         permitted(Acting.current());
         if (deployment.getTenantId() != null) {
-            // versions count per tenant: a second row of services would stand beside the one in force
+            // versions are counted per tenant, which would create a parallel set of services
             throw new ModelRefused(
                     List.of(new Finding("", "", "model.tenant", Map.of("tenant", deployment.getTenantId()))));
         }

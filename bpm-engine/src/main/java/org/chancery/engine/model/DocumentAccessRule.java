@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** Whether the applicant's documents are opened is said of a user task, by yes or no: a slip must not decide it. */
+/** Requires the document access property to be a boolean on a user task, so that a typo cannot decide access. */
 final class DocumentAccessRule implements Rule {
 
     @Override

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.ModelFiles;
 
-/** A process as it is drawn, whether it is deployed or not. */
+/** The structure of a process model, deployed or not. */
 public record DrawnProcess(Outline outline, ProcessFile process) {
 
     public static DrawnProcess of(DeployedFiles files, String definitionId) {
         return new DrawnProcess(files.outline(definitionId), files.process(definitionId));
     }
 
-    /** Without regard to its decisions; empty unless a file that can be read has it. */
+    /** Parses a process without its decisions; empty if no readable file contains it. */
     public static Optional<DrawnProcess> of(ModelFiles files, String key) {
         return Lineage.readable(files, ".bpmn")
                 .filter(file -> Lineage.processes(file).anyMatch(key::equals))

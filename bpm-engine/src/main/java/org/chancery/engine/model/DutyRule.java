@@ -11,11 +11,11 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** Every user task says whose it is (one department, or the applicant) and which form it is done with. */
+/** Requires every user task to have a form and to be assigned to one department or the applicant. */
 final class DutyRule implements Rule {
 
     static final String APPLICANT = "${applicant}";
-    /** BPMN's own ways to say who performs a task (BPMN 2.0 §10.3.4), which would stand beside the checked ones. */
+    /** Standard BPMN performer elements (BPMN 2.0 §10.3.4), which would bypass the validated attributes. */
     private static final Set<String> PERFORMERS = Set.of("performer", "humanPerformer", "potentialOwner");
 
     private static final Pattern GROUP = Pattern.compile("[a-z][a-z0-9-]*");
@@ -29,7 +29,7 @@ final class DutyRule implements Rule {
         if (Bpmn.is(at, "userTask")) {
             return Stream.concat(duty(file, at), form(file, at));
         }
-        // by local name alone, as Operaton finds them
+        // match by local name only, as Operaton does
         return PERFORMERS.contains(at.getLocalName())
                 ? Stream.of(finding(file, at, "model.performer", Map.of("kind", at.getLocalName())))
                 : Stream.empty();

@@ -8,8 +8,8 @@ import org.chancery.engine.Ratings;
 import org.w3c.dom.Element;
 
 /**
- * A process that says that nobody applies has no applicant. Witnesses take its word, and would no longer ask whether
- * somebody decided on a case of their own.
+ * Requires that an ex officio process has no applicant. Witnesses trust the declaration and skip the check that no one
+ * decides their own case.
  */
 final class ExOfficioRule implements Rule {
 

@@ -30,8 +30,8 @@ import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.operaton.bpm.model.xml.ModelException;
 
 /**
- * All that is asked of files before they are deployed, whether somebody deploys them or only wants to know. Made and used
- * within one command of the engine, of which it only reads.
+ * Runs all checks on a set of files, for a deployment or a dry run. Read-only; must be created and used within one
+ * engine command.
  */
 final class Examination {
 
@@ -49,15 +49,15 @@ final class Examination {
                 .toList();
     }
 
-    /** @throws EngineException.NotPermitted if not all nodes could run these models yet */
+    /** @throws EngineException.NotPermitted if some nodes do not support these models yet */
     List<Finding> errors() {
         List<Finding> findings = new ArrayList<>(unread);
         findings.addAll(findings(ModelCheck.RULES));
         findings.addAll(findings(List.of(new StartMessageRule(Examination::begunBy))));
-        if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // each file could be read
+        if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // all files were readable
             findings.addAll(acrossProcesses(resources));
         }
-        // The engine's parser would trip over the same, at other elements and in its own words.
+        // Skip the engine's parser for files with lint errors; it would report the same problems differently.
         Set<String> invalid = new HashSet<>();
         lints.stream().flatMap(lint -> lint.errors().stream()).forEach(found -> {
             findings.add(found);
@@ -72,12 +72,12 @@ final class Examination {
         return findings;
     }
 
-    /** Of the standard's rules. */
+    /** Returns the BPMN lint warnings. */
     List<Finding> warnings() {
         return lints.stream().flatMap(lint -> lint.warnings().stream()).toList();
     }
 
-    /** What these rules find in the files that could be read. */
+    /** Applies the rules to the readable files. */
     List<Finding> findings(List<Rule> rules) {
         return rules.stream().flatMap(rule -> rule.check(files)).toList();
     }
@@ -85,7 +85,7 @@ final class Examination {
     private static List<Finding> acrossProcesses(Map<String, byte[]> resources) {
         CommandContext context = Context.getCommandContext();
         SeparationAcross across = new SeparationAcross(resources);
-        // The query's own list() parses each model, so one that is unreadable would block even its replacement.
+        // Avoid the query's list(): it parses every model, so an unreadable one would block its own replacement.
         ProcessDefinitionQueryImpl newest = new ProcessDefinitionQueryImpl();
         newest.latestVersion();
         for (ProcessDefinition process :
@@ -104,7 +104,7 @@ final class Examination {
         return name.endsWith(".dmn") ? transform(name, content) : Stream.empty();
     }
 
-    /** What the decision engine says of decisions, without deploying any. */
+    /** Returns the DMN engine's errors, without deploying anything. */
     private static Stream<Finding> transform(String name, byte[] content) {
         try {
             Context.getProcessEngineConfiguration()
@@ -119,11 +119,11 @@ final class Examination {
         }
     }
 
-    /** What the engine's own parser says, and what it made of the model, without deploying anything. */
+    /** Returns the engine's parse errors and any forbidden activity behaviours, without deploying anything. */
     private static Stream<Finding> parse(String name, byte[] content) {
         ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
         DeploymentEntity deployment = new DeploymentEntity();
-        deployment.setNew(true); // of an old one, the parser runs processes that do not say whether they are executable
+        deployment.setNew(true); // otherwise the parser treats a missing isExecutable as true
         try {
             BpmnParse parse = new BpmnParser(engine.getExpressionManager(), engine.getBpmnParseFactory())
                     .createParse()
@@ -157,7 +157,7 @@ final class Examination {
         return found.resource().equals(name) && found.element().isEmpty();
     }
 
-    /** The engine trips over what a rule has named already, and says it less well. */
+    /** Returns whether a parser error repeats a rule's finding, which has the clearer message. */
     private static boolean sameElement(Finding found, Finding problem) {
         return found.resource().equals(problem.resource())
                 && (problem.element().isEmpty() || found.element().equals(problem.element()));

@@ -13,9 +13,8 @@ import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 
 /**
- * Every text of a process that could be evaluated stays within {@link Expressions}, and every condition and decision
- * within {@link Feel}. All texts are read, not only those known to be evaluated today: a task's documentation, for
- * one, is an expression to Operaton.
+ * Checks all text in a process with {@link Expressions}, and all FEEL conditions and decisions with {@link Feel}. It is
+ * not limited to text known to be evaluated: Operaton treats even a task's documentation as an expression.
  */
 final class ExpressionRule implements Rule {
 
@@ -43,7 +42,7 @@ final class ExpressionRule implements Rule {
                 : refusal(file, at, Expressions.refused(text), "model.expression");
     }
 
-    /** Only the element's own text is FEEL; its attributes are expressions still. */
+    /** Only the element's own text is FEEL; its attributes are still JUEL. */
     private static boolean isFeel(Element at, String text) {
         boolean feel = "feel".equals(at.getAttribute("language")) || "feel".equals(at.getAttribute("scriptFormat"));
         return feel && text.equals(ownText(at));

@@ -21,12 +21,12 @@ import org.operaton.bpm.impl.juel.Node;
 import org.operaton.bpm.impl.juel.TreeBuilderException;
 
 /**
- * The part of the expression language (JUEL, {@code ${…}}) that models may use: variables, literals, operators. What is
- * allowed is listed; whatever the parser knows besides is refused, so a construct nobody thought of is refused too.
+ * Restricts JUEL ({@code ${…}}) in models to variables, literals and operators. It uses an allowlist, so unforeseen
+ * constructs are rejected too.
  */
 public final class Expressions {
 
-    /** Names under which Operaton would hand out its own objects instead of a variable. */
+    /** Names that Operaton resolves to its own objects instead of variables. */
     private static final Set<String> ENGINE_OBJECTS =
             Set.of("execution", "task", "caseExecution", "externalTask", "authenticatedUserId");
 
@@ -43,7 +43,7 @@ public final class Expressions {
             AstBoolean.class,
             AstNull.class);
 
-    /** Characters of code, and brackets within brackets: the engine's parser needs the stack for each. */
+    /** Limits on length and nesting, which prevent a stack overflow in the engine's parser. */
     static final int MAX_LENGTH = 1_000;
 
     static final int MAX_DEPTH = 30;
@@ -55,7 +55,7 @@ public final class Expressions {
 
     private Expressions() {}
 
-    /** Whether the code in the text is longer or deeper than is read. */
+    /** Returns whether the expressions in the text exceed the length or nesting limit. */
     static boolean isTooLong(String text) {
         Matcher code = CODE.matcher(text);
         if (!code.find()) {
@@ -64,7 +64,7 @@ public final class Expressions {
         return isDeep(text, code.start()) || Math.max(code.end(), text.lastIndexOf('}')) - code.start() > MAX_LENGTH;
     }
 
-    /** Whether brackets stand deeper within brackets than a parser is given the stack for. */
+    /** Returns whether bracket nesting exceeds the limit. */
     static boolean isDeep(String text, int from) {
         int depth = 0;
         for (int i = from; i < text.length(); i++) {
@@ -82,8 +82,8 @@ public final class Expressions {
     }
 
     /**
-     * @param text text that Operaton may evaluate; plain text is an expression too
-     * @return the part that is not allowed, or empty if all of it is
+     * @param text text that Operaton may evaluate; plain text is also an expression
+     * @return the forbidden part, or empty if there is none
      */
     public static Optional<String> refused(String text) {
         if (!CODE.matcher(text).find()) {

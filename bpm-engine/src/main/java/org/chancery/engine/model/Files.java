@@ -7,14 +7,14 @@ import java.util.function.Predicate;
 import org.chancery.engine.form.FormSchema;
 
 /**
- * A deployment's files, read.
+ * The parsed files of a deployment.
  *
- * @param processes BPMN files that are well-formed
- * @param decisions DMN files that are well-formed
- * @param forms by their keys
- * @param personal keys of the fields that some form keeps as personal
- * @param works names of the work that models may call
- * @param known whether a process with this key is in force already
+ * @param processes the well-formed BPMN files
+ * @param decisions the well-formed DMN files
+ * @param forms the forms by key
+ * @param personal the keys of fields that any form marks as personal
+ * @param works the service task handlers that models may call
+ * @param known tests whether a process key is already deployed
  */
 record Files(
         List<ModelFile> processes,

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** Every sequence flow has an id: records name the flows that a case took by it. */
+/** Requires every sequence flow to have an id, which records use to identify the flows taken. */
 final class FlowRule implements Rule {
 
     @Override
@@ -17,7 +17,7 @@ final class FlowRule implements Rule {
                         .map(flow -> finding(file, flow)));
     }
 
-    /** Found at the element that the flow leaves, since the flow itself cannot be named. */
+    /** Reports the finding at the flow's source, since the flow has no id. */
     private static Finding finding(ModelFile file, Element flow) {
         String source = flow.getAttribute("sourceRef");
         return new Finding(

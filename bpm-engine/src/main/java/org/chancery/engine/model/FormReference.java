@@ -3,7 +3,7 @@ package org.chancery.engine.model;
 import java.util.Optional;
 import org.w3c.dom.Element;
 
-/** The form an element names, by its key. */
+/** Reads the key of the form that an element references. */
 final class FormReference {
 
     private FormReference() {}

@@ -5,7 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** Every department with a task in a case sees its columns: so they are public, and what all of them may know. */
+/**
+ * Requires inbox columns to be non-personal, shared fields, because every department with a task in the case sees them.
+ */
 final class InboxColumnRule implements Rule {
 
     @Override

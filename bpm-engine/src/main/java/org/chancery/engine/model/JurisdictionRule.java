@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormField;
 
-/** In which shard a case lies is public: so what decides it is a field of the start form that is public too. */
+/** Requires the jurisdiction field to be a public field of the start form, because a case's shard is public. */
 final class JurisdictionRule implements Rule {
 
     @Override

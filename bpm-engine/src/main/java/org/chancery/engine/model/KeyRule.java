@@ -12,7 +12,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.model.standard.Lint;
 import org.w3c.dom.Element;
 
-/** A key names one process or decision of a deployment. The engine finds that out only while it deploys them. */
+/** Requires process and decision keys to be unique in a deployment. The engine detects this only while deploying. */
 final class KeyRule implements Rule {
 
     @Override
@@ -24,7 +24,7 @@ final class KeyRule implements Rule {
                 .flatMap(List::stream);
     }
 
-    /** Within one file it is a doubled id, and told as that. */
+    /** Finds duplicates across files. Within one file, they are reported as duplicate ids. */
     private static List<Finding> doubled(List<ModelFile> files, Predicate<Element> keyed) {
         Map<String, String> holders = new HashMap<>();
         List<Finding> findings = new ArrayList<>();
@@ -46,7 +46,7 @@ final class KeyRule implements Rule {
         return "decision".equals(at.getLocalName());
     }
 
-    /** A file of several decisions is deployed under its own id as well. */
+    /** A file with several decisions is also deployed under its own id. */
     private static boolean isGraph(Element at) {
         return Bpmn.children(at).filter(KeyRule::isDecision).count() > 1;
     }

@@ -4,7 +4,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** Camunda Modeler's default binds a decision to its newest version, so cases in flight would not keep their law. */
+/**
+ * Warns about decisions bound to the latest version (Camunda Modeler's default), which changes the rules for running
+ * cases.
+ */
 final class LatestDecisionRule implements Rule {
 
     @Override

@@ -21,8 +21,8 @@ import org.operaton.bpm.engine.repository.DeploymentBuilder;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
 /**
- * Which deployment follows which, and what new files would replace. To be asked within a transaction. It reads rows: the
- * engine's own queries parse each model, so one that is unreadable would block even its replacement.
+ * Queries the version history of deployments and what new files would replace. Requires a transaction. It uses SQL
+ * because the engine's queries parse every model, so an unreadable one would block its own replacement.
  */
 public record Lineage(ProcessEngine engine, DeployedFiles files) {
 
@@ -32,10 +32,10 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
     /** The deployment of one version. */
     public record Deployment(Edition.Deployed version, String id, Instant at) {}
 
-    /** Where the newest version of a process or a decision comes from. */
+    /** The origin of the latest version of a process or decision. */
     private record Source(String deployment, String file) {}
 
-    /** The newest first. */
+    /** Returns the versions of a process, newest first. */
     public static List<Deployment> versions(Connection connection, String process) {
         return Sql.ask(
                 connection,
@@ -55,7 +55,7 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
                 .map(version -> new Edition.Deployed(process, version));
     }
 
-    /** Its id. */
+    /** Returns the deployment id of a version. */
     public static Optional<String> deployment(Connection connection, Edition.Deployed version) {
         return Sql.ask(
                         connection,
@@ -67,7 +67,7 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
                 .findFirst();
     }
 
-    /** Keys of the processes that would be deployed, of the files that can be read; as Operaton reads them. */
+    /** Returns the keys of the processes that Operaton would deploy from the readable files. */
     public static List<String> processes(ModelFiles files) {
         return readable(files, ".bpmn").flatMap(Lineage::processes).toList();
     }
@@ -88,15 +88,15 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
         return files.ending(suffix).entrySet().stream().flatMap(file -> {
             try {
                 return Stream.of(ModelFile.read(file.getKey(), file.getValue().getBytes(StandardCharsets.UTF_8)));
-            } catch (ModelFile.Unreadable named) { // by the checks, and at the deployment
+            } catch (ModelFile.Unreadable named) { // reported by the checks and at deployment
                 return Stream.empty();
             }
         });
     }
 
     /**
-     * Keys of what these files would replace though it did not come with their base. A table that two services share is
-     * not among them as long as it stays the same.
+     * Returns the keys of definitions that the draft would replace although they were not deployed with its base
+     * version. A decision table shared by two services is excluded as long as it is unchanged.
      */
     public List<String> foreign(Connection connection, Optional<Edition.Deployed> base, ModelFiles drafted) {
         Optional<String> own = base.flatMap(version -> deployment(connection, version));
@@ -115,7 +115,7 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
         return Stream.concat(processes, decisions).toList();
     }
 
-    /** Whether just these files were ever deployed as one. */
+    /** Returns whether exactly these files were ever deployed together. */
     public boolean wasDeployed(Connection connection, Map<String, byte[]> resources) {
         return Sql.ask(
                         connection,
@@ -128,7 +128,7 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
                                 .allMatch(name -> Arrays.equals(there.get(name), resources.get(name))));
     }
 
-    /** Whether a process or a decision of these files is in force from a person's deployment, and not a node's. */
+    /** Returns whether these files would replace a process or decision that a user, rather than a node, deployed. */
     public boolean replacesWhatPersonsDeployed(Connection connection, ModelFiles shipped) {
         return Stream.concat(
                         processes(shipped).stream().map(key -> source(connection, PROCESSES, key)),
@@ -156,10 +156,10 @@ public record Lineage(ProcessEngine engine, DeployedFiles files) {
     }
 
     /**
-     * Deploys with the running transaction, whatever was deployed before.
+     * Deploys the files in the current transaction, without duplicate filtering.
      *
-     * @param service one of their processes
-     * @return its new version
+     * @param service the key of one of their processes
+     * @return the new version of that process
      */
     public int deploy(Actor by, String service, ModelFiles next) {
         engine.getIdentityService().setAuthenticatedUserId(by.personId());

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** Whatever sends a message to another case says which message, and to whom. */
+/** Requires every element that sends to another case to specify the message and the recipient. */
 final class MessageRule implements Rule {
 
     @Override

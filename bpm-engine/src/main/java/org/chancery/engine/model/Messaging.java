@@ -8,17 +8,17 @@ import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 
 /**
- * What a process sends to other cases, and what it takes from their messages (BPMN 2.0 §10.2.3, §10.4.5).
+ * The messages that a process exchanges with other cases (BPMN 2.0 §10.2.3, §10.4.5).
  *
- * @param sendings by the id of the task or event that sends
- * @param fields by the id of an element: the variables that go with its message, or that a message may set there
+ * @param sendings the outgoing messages by id of the sending task or event
+ * @param fields by element id, the variables that are sent or that an incoming message may set
  */
 public record Messaging(Map<String, Sending> sendings, Map<String, Set<String>> fields) {
 
-    /** Name of the work that sends, which every node offers. */
+    /** Name of the built-in handler that sends messages. */
     public static final String WORK = "sendMessage";
 
-    /** Extension property of an element that sends or waits, see {@link #fields}. */
+    /** Extension property of a sending or receiving element; see {@link #fields}. */
     static final String FIELDS = "messageFields";
 
     private static final String RECIPIENT = "recipient";
@@ -37,18 +37,18 @@ public record Messaging(Map<String, Sending> sendings, Map<String, Set<String>> 
         return new Messaging(sendings, fields);
     }
 
-    /** None where the model names none. */
+    /** Returns the element's message fields; empty if the model declares none. */
     public Set<String> fieldsAt(String element) {
         return fields.getOrDefault(element, Set.of());
     }
 
-    /** Whether this element calls the work that sends, rightly or not. */
+    /** Returns whether the element references the send handler, even if it is misconfigured. */
     static boolean calls(Element at) {
         return Bpmn.attributes(at)
                 .anyMatch(attribute -> attribute.getNodeValue().strip().equals("${" + WORK + "}"));
     }
 
-    /** Empty if it does not send, or does not say what and to whom. */
+    /** Returns the element's outgoing message; empty if it sends none or lacks the name or recipient. */
     static Optional<Sending> sending(ModelFile file, Element at) {
         if (!calls(at) || !Bpmn.is(at, "sendTask") && !Bpmn.is(at, "messageEventDefinition")) {
             return Optional.empty();

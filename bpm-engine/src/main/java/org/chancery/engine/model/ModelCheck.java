@@ -15,12 +15,12 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 
 /**
- * Everything a deployment must satisfy before the engine reads it. All findings are given at once, in the order of file
- * names, so that an analyst mends a model in one round.
+ * Applies the rules that a deployment must pass before the engine parses it. Reports all findings at once, in file name
+ * order, so that an analyst can fix them in one pass.
  */
 public final class ModelCheck {
 
-    /** Largest file in bytes; a BPMN model of a whole agency has some hundred kilobytes. */
+    /** Maximum file size. A BPMN model of an entire agency is a few hundred kilobytes. */
     private static final int MAX_FILE_BYTES = 2 * 1024 * 1024;
 
     static final List<Rule> RULES = List.of(
@@ -52,8 +52,8 @@ public final class ModelCheck {
     private final Set<String> checks;
 
     /**
-     * @param works names of the work that models may call
-     * @param checks names of the checks that form fields may name
+     * @param works the service task handlers that models may call
+     * @param checks the checks that form fields may reference
      */
     public ModelCheck(Set<String> works, Set<String> checks) {
         this.works = Set.copyOf(works);
@@ -61,9 +61,9 @@ public final class ModelCheck {
     }
 
     /**
-     * @param resources file name to content
-     * @param known whether a process with this key is in force already
-     * @return every finding; empty if the deployment may go on to the engine's own parser
+     * @param resources the content by file name
+     * @param known tests whether a process key is already deployed
+     * @return all findings; empty if the files may be passed to the engine's parser
      */
     public List<Finding> check(Map<String, byte[]> resources, Predicate<String> known) {
         List<Finding> findings = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class ModelCheck {
         return findings;
     }
 
-    /** @param findings gets what is wrong with a file taken by itself */
+    /** @param findings collects the errors in individual files */
     Files read(Map<String, byte[]> resources, Predicate<String> known, List<Finding> findings) {
         List<ModelFile> processes = new ArrayList<>();
         List<ModelFile> decisions = new ArrayList<>();
@@ -138,7 +138,7 @@ public final class ModelCheck {
         }
     }
 
-    /** The fields, and those inside lists. */
+    /** Returns the fields, including those nested in lists. */
     private static Stream<FormField> allFields(List<FormField> fields) {
         return fields.stream().flatMap(field -> Stream.concat(Stream.of(field), allFields(field.items())));
     }

@@ -9,19 +9,19 @@ import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 
 /**
- * One XML file of a deployment, as {@link ModelXml} reads it.
+ * An XML file of a deployment, parsed by {@link ModelXml}.
  *
- * @param name file name
- * @param root its document element
+ * @param name the file name
+ * @param root the document element
  */
 public record ModelFile(String name, Element root) {
 
     static final int MAX_DEPTH = ModelXml.MAX_DEPTH;
 
-    /** How this JDK's messages name the limit (java.xml, «JDK-specific XML processing limits»). */
+    /** The JDK's error code for the nesting limit (java.xml, "JDK-specific XML processing limits"). */
     private static final String TOO_DEEP = "JAXP00010006";
 
-    /** Why a file could not be read. */
+    /** Thrown if a file cannot be parsed. */
     public static final class Unreadable extends Exception {
         private final transient Finding finding;
 

@@ -10,21 +10,21 @@ import org.chancery.engine.EngineException;
 import org.w3c.dom.Element;
 
 /**
- * A task, subprocess or event of a process. Gateways are none: one that joins is run once for each branch.
+ * A task, subprocess or event of a process. Gateways are excluded, because a join runs once per branch.
  *
- * @param kind the name of its element, e.g. {@code userTask}
- * @param target how long it should take at most
- * @param template the work of a template that it calls; empty also if that is set up wrongly
+ * @param kind the XML element name, e.g. {@code userTask}
+ * @param target the target duration
+ * @param template the template handler that it calls; empty if there is none or it is misconfigured
  */
 public record ModelStep(String id, String name, String kind, Optional<Duration> target, Optional<Template> template) {
 
-    /** Extension property of a step: days, hours, minutes and seconds as ISO 8601 writes them, e.g. {@code PT4H}. */
+    /** Extension property of a step: an ISO 8601 duration in days, hours, minutes and seconds, e.g. {@code PT4H}. */
     static final String TARGET = "targetDuration";
 
     private static final Pattern KINDS = Pattern.compile("task|\\w+Task|subProcess|transaction|callActivity|\\w+Event");
     private static final Duration LONGEST = Duration.ofDays(3660);
 
-    /** Those of a deployed process, in the order of its file. */
+    /** Returns the steps of a deployed process, in file order. */
     public static List<ModelStep> of(String bpmn, String processKey) {
         try {
             return Bpmn.children(ModelFile.read(processKey, bpmn.getBytes(StandardCharsets.UTF_8))
@@ -44,7 +44,7 @@ public record ModelStep(String id, String name, String kind, Optional<Duration> 
         }
     }
 
-    /** Whether it is no event. */
+    /** Returns whether this is an activity rather than an event. */
     public boolean work() {
         return !kind.endsWith("Event");
     }
@@ -54,7 +54,7 @@ public record ModelStep(String id, String name, String kind, Optional<Duration> 
                 && KINDS.matcher(element.getLocalName()).matches();
     }
 
-    /** From a millisecond to ten years; empty if it is no such duration. */
+    /** Parses a duration between one millisecond and ten years; empty if invalid. */
     static Optional<Duration> target(String value) {
         try {
             return Optional.of(Duration.parse(value))

@@ -11,16 +11,16 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /**
- * Every element of a process stands in the namespace of its place, and extensions in one namespace only. Operaton goes
- * by an element's local name in whatever namespace, and reads an extension's attribute from another namespace first: what
- * the rules had checked would not be what the engine obeys.
+ * Requires each element to use the namespace expected at its position, and allows only one extension namespace.
+ * Operaton matches elements by local name and prefers another namespace for extension attributes, so it could otherwise
+ * execute something that the rules did not check.
  */
 final class NamespaceRule implements Rule {
 
     private static final Set<String> REFUSED = Set.of(
             "http://operaton.org/schema/1.0/bpmn", "http://operaton.org/schema/1.0/dmn", "http://activiti.org/bpmn");
 
-    /** The diagram's (BPMN 2.0 §12.2); the engine reads nothing of it but places. */
+    /** Diagram interchange namespaces (BPMN 2.0 §12.2), from which the engine reads only coordinates. */
     private static final Set<String> DRAWING = Set.of(
             "http://www.omg.org/spec/BPMN/20100524/DI",
             "http://www.omg.org/spec/DD/20100524/DI",
@@ -47,14 +47,14 @@ final class NamespaceRule implements Rule {
                 : Stream.empty();
     }
 
-    /** Within a refused element nothing more is told. */
+    /** The children of a rejected element are not checked. */
     private static Stream<Finding> elements(ModelFile file, Element at) {
         return isInPlace(at)
                 ? Bpmn.children(at).flatMap(child -> elements(file, child))
                 : Stream.of(finding(file, at, code(at), details(at)));
     }
 
-    /** An extension elsewhere would be taken for an element of BPMN. */
+    /** A misplaced extension would be treated as a BPMN element. */
     private static String code(Element at) {
         return Bpmn.EXTENSIONS.equals(at.getNamespaceURI()) ? "model.extension-place" : "model.namespace";
     }

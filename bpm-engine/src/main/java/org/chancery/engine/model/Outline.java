@@ -14,12 +14,12 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
 /**
- * What has to be known of a process before somebody changes a case of it by hand.
+ * The facts about a process that are needed to validate a manual change to one of its cases.
  *
- * @param steps its flow nodes by id, in file order
- * @param steering every word of its conditions, timers, assignments and properties, and of the decisions deployed with
- *     it: more than the variables that they read, never less
- * @param apart ids of the steps that have to be another person's than some other step
+ * @param steps the flow nodes by id, in file order
+ * @param steering all words in its conditions, timers, assignments, properties and co-deployed decisions; a superset of
+ *     the variables they read
+ * @param apart the ids of the steps that are subject to separation of duties
  */
 public record Outline(Map<String, Step> steps, Set<String> steering, Set<String> apart) {
 
@@ -47,31 +47,31 @@ public record Outline(Map<String, Step> steps, Set<String> steering, Set<String>
             "source",
             "sourceExpression");
 
-    /** What a step is to somebody who would pass it. */
+    /** Classifies a step for the purpose of skipping it. */
     public enum Kind {
         START,
         END,
         BOUNDARY,
-        /** A person's task, or work for which a person answers under four eyes. */
+        /** A user task, or an external task that is subject to the four-eyes principle. */
         TASK,
         CALL,
         TIMER,
-        /** Work of the engine or of a worker, or a wait for a message. */
+        /** An automated task or a wait for a message. */
         WORK,
         RULE,
-        /** A gateway that waits for nobody. */
+        /** A gateway that does not synchronise. */
         CHOICE,
-        /** A gateway that waits for all that comes. */
+        /** A gateway that waits for its incoming branches. */
         PARALLEL,
         SUBPROCESS,
         LINK
     }
 
     /**
-     * @param tag its name in BPMN, e.g. {@code userTask}
-     * @param parent id of the process or subprocess around it
-     * @param tie the host of a boundary event, the name of a link; else empty
-     * @param many whether it has several instances
+     * @param tag the XML element name, e.g. {@code userTask}
+     * @param parent the id of the enclosing process or subprocess
+     * @param tie the host of a boundary event or the name of a link; otherwise empty
+     * @param many whether it is a multi-instance activity
      */
     public record Step(String id, String tag, Kind kind, String parent, String tie, boolean many) {}
 
@@ -146,7 +146,7 @@ public record Outline(Map<String, Step> steps, Set<String> steering, Set<String>
                 });
     }
 
-    /** A condition may wait for what somebody decides elsewhere in the case: it is passed no more than a rule. */
+    /** A conditional event may wait for a decision elsewhere in the case, so it is treated like a rule task. */
     private static Kind event(Element at) {
         if (child(at, "timerEventDefinition").isPresent()) {
             return Kind.TIMER;

@@ -16,23 +16,22 @@ import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 
 /**
- * A deployed process as screens and forms need it.
+ * The metadata of a deployed process that views and forms need.
  *
- * @param startForm key of the form an applicant starts it with
- * @param taskForms user task id to form key, in file order
- * @param taskGroups user task id to the groups that may take it; none for a task that falls to a person, the applicant
- * @param opensDocuments user task id to whether it opens the applicant's documents, where the model says
- * @param names element id to its name
- * @param flows sequence flows
- * @param workerInputs task id to the variables that a worker outside is given with its work
- * @param workerResults task id to the variables that a worker outside may set with its report
- * @param errors codes of the errors the model declares
- * @param retentionDays for how many days after its end a case's personal data have to be kept; empty if the model does
- *     not say
- * @param jurisdiction key of the start form's field that decides in which shard a case is filed
- * @param inboxColumns keys of the fields that inboxes show beside its tasks, and filter and sort by
- * @param templates by the ids of their tasks
- * @param exOfficio whether the office opens its cases of its own motion, see {@link #EX_OFFICIO}
+ * @param startForm the key of the applicant's start form
+ * @param taskForms the form key by user task id, in file order
+ * @param taskGroups the candidate groups by user task id; empty for the applicant's tasks
+ * @param opensDocuments by user task id, whether the task grants access to the applicant's documents, if declared
+ * @param names the element names by id
+ * @param flows the sequence flows
+ * @param workerInputs by task id, the variables that an external worker receives
+ * @param workerResults by task id, the variables that an external worker may set
+ * @param errors the declared error codes
+ * @param retentionDays the days for which personal data must be retained after a case ends, if declared
+ * @param jurisdiction the key of the start form field that selects the case's shard
+ * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
+ * @param templates the template handlers by task id
+ * @param exOfficio whether the office starts cases on its own initiative; see {@link #EX_OFFICIO}
  */
 public record ProcessFile(
         Optional<String> startForm,
@@ -54,7 +53,7 @@ public record ProcessFile(
     /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
     static final String WORKER_RESULTS = "workerResults";
 
-    /** Extension property of an external task: names of the variables that are handed out with it, none without it. */
+    /** Extension property of an external task: names of the variables passed to its worker; none by default. */
     static final String WORKER_INPUTS = "workerInputs";
 
     /** Extension property of a user task, see {@link #opensDocuments}. */
@@ -69,7 +68,7 @@ public record ProcessFile(
     /** Extension property of the process, see {@link #inboxColumns}. */
     static final String INBOX_COLUMNS = "inboxColumns";
 
-    /** Extension property of the process. It holds only without a start form: nobody applies for such a case. */
+    /** Extension property of the process. Applies only without a start form, since such a case has no applicant. */
     static final String EX_OFFICIO = "exOfficio";
 
     private static final int MOST_DAYS = 36_525;
@@ -143,12 +142,12 @@ public record ProcessFile(
         return Bpmn.property(process, EX_OFFICIO).equals(Optional.of("true"));
     }
 
-    /** The code of the jurisdiction for which a start form is filled in; empty text if there is none. */
+    /** Returns the jurisdiction code entered in a start form, or an empty string. */
     public String jurisdictionOf(Map<String, Object> form) {
         return jurisdiction.map(form::get).map(Object::toString).orElse("");
     }
 
-    /** The field that a column may show: one public value that the start form takes in, or that is a task's result. */
+    /** Finds the field for an inbox column: a public, single-valued start form field or task result. */
     public Optional<FormField> column(String key, Function<String, Optional<FormSchema>> forms) {
         Function<String, Stream<FormField>> field =
                 form -> forms.apply(form).flatMap(schema -> schema.field(key)).stream();
@@ -160,7 +159,7 @@ public record ProcessFile(
                 .findFirst();
     }
 
-    /** A whole number of days up to a century; empty if it is none. */
+    /** Parses a whole number of days, up to a century; empty if invalid. */
     static Optional<Integer> days(String value) {
         return value.matches("\\d{1,5}") && Integer.parseInt(value) <= MOST_DAYS
                 ? Optional.of(Integer.valueOf(value))

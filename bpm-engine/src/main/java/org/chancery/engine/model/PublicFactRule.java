@@ -8,7 +8,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
 
-/** What a process lists as public facts is nobody's: neither who applied, nor a field that a form keeps as personal. */
+/** Forbids declaring personal fields or reserved variables, such as the applicant, as public facts. */
 final class PublicFactRule implements Rule {
 
     @Override

@@ -12,8 +12,9 @@ import org.chancery.engine.model.standard.Lint;
 import org.w3c.dom.Element;
 
 /**
- * What a model refers to is there: forms and decisions in the same deployment, called processes also in force. A form is
- * named by its key: of one named by its file, as modelers did once, the engine keeps no version that a record could tell.
+ * Requires all references to resolve. Forms and decisions must be in the same deployment; called processes may also be
+ * deployed already. Forms must be referenced by key: for legacy file references, the engine has no version that a
+ * record could identify.
  */
 final class ReferenceRule implements Rule {
 
@@ -59,7 +60,7 @@ final class ReferenceRule implements Rule {
         return Bpmn.is(at, "callActivity") ? Optional.of(at.getAttribute("calledElement")) : Optional.empty();
     }
 
-    /** Then the engine looks in this deployment only. */
+    /** With this binding, the engine searches only the same deployment. */
     private static boolean isBoundHere(Element call) {
         return Bpmn.extension(call, "calledElementBinding").orElse("").equals("deployment");
     }

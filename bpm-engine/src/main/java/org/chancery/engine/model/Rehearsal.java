@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A standby executes nothing, so whoever acts first after its promotion would wait seconds while models and decisions are parsed and FEEL
- * is loaded. It does both as it starts. Nothing is written.
+ * Parses models and decisions and loads FEEL when a standby starts. Otherwise the first command after its promotion
+ * would take seconds. Read-only.
  */
 public final class Rehearsal {
 
@@ -18,7 +18,7 @@ public final class Rehearsal {
 
     private Rehearsal() {}
 
-    /** What fails here is met again, and told, when somebody needs it. */
+    /** Failures are only logged; they recur and are reported on first use. */
     public static void of(ProcessEngineConfigurationImpl engine, DeployedModels models) {
         try {
             for (Models.Service service : models.services()) {

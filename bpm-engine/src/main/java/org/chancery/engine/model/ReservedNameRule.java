@@ -10,8 +10,8 @@ import org.chancery.engine.form.FormSchema;
 import org.w3c.dom.Element;
 
 /**
- * Who applied, for which organisation and under which number is written when a case is filed, and by nothing else: no
- * element of a model sets a variable of such a name, in any scope. Handing it on under its own name is allowed.
+ * Forbids a model to set the applicant, organisation or case number variables in any scope; they are written only on
+ * submission. Passing them on under the same name is allowed.
  */
 final class ReservedNameRule implements Rule {
 
@@ -36,7 +36,7 @@ final class ReservedNameRule implements Rule {
                                 businessKey(file, at))));
     }
 
-    /** The engine's name of a case's number: handed to another process it would name another case. */
+    /** The business key is the case number. Set on another process, it would identify a different case. */
     private static Stream<Finding> businessKey(ModelFile file, Element at) {
         return Bpmn.attributes(at)
                 .filter(attribute -> "businessKey".equals(attribute.getLocalName()))

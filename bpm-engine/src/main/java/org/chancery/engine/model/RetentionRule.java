@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** For how long a case's personal data are kept after its end is a number of days, stated for the whole process. */
+/** Requires the process's retention period for personal data to be a number of days. */
 final class RetentionRule implements Rule {
 
     @Override

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** One group of rules over a deployment's files. */
+/** A validation rule for the files of a deployment. */
 interface Rule {
 
     Stream<Finding> check(Files files);

@@ -8,12 +8,12 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
 /**
- * No scripts. FEEL alone is allowed, since it has no effects: in conditions, and where a task's input or output takes its
- * value, which is how the several outputs of a decision become variables.
+ * Forbids scripts. Only FEEL, which has no side effects, is allowed: in conditions, and in input and output parameters,
+ * which map a decision's outputs to variables.
  */
 final class ScriptRule implements Rule {
 
-    /** The only kind of work that the engine itself does not do; shell and mail would run on this machine. */
+    /** The only allowed task type. Shell and mail tasks would run on this machine. */
     private static final String WORKED_OUTSIDE = "external";
 
     @Override
@@ -24,14 +24,14 @@ final class ScriptRule implements Rule {
     }
 
     private Stream<Finding> process(ModelFile file, Element at) {
-        // by local name alone, as Operaton finds them
+        // match by local name only, as Operaton does
         if ("scriptTask".equals(at.getLocalName()) || ("script".equals(at.getLocalName()) && !isFeelParameter(at))) {
             return Stream.of(finding(file, at, "model.script", Map.of("kind", at.getLocalName())));
         }
         if ("connector".equals(at.getLocalName())) {
             return Stream.of(finding(file, at, "model.connector", Map.of()));
         }
-        // on any element: what throws or ends with a message is worked like a service task
+        // check every element: message throw and end events run like service tasks
         String type = Bpmn.extension(at, "type").orElse(WORKED_OUTSIDE);
         if (!WORKED_OUTSIDE.equals(type)) {
             return Stream.of(finding(file, at, "model.task-type", Map.of("type", type)));
@@ -62,7 +62,7 @@ final class ScriptRule implements Rule {
                 .map(language -> finding(file, at, "model.language", Map.of("language", language)));
     }
 
-    /** FEEL's names: plain, or one of the OMG's addresses. */
+    /** Accepts the name "feel" or one of the OMG's FEEL URIs. */
     private static boolean isFeel(String language) {
         return "feel".equalsIgnoreCase(language)
                 || (language.matches("https?://www\\.omg\\.org/spec/.*") && language.contains("FEEL"));

@@ -12,8 +12,8 @@ import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 
 /**
- * A step of another process that {@code separateFrom} names is there, in the newest version of that process. So it is
- * asked of the processes in force too: a new version must not take away the step that one of them relies on.
+ * Checks that each {@code separateFrom} reference to another process resolves in that process's latest version.
+ * Deployed processes are checked too, so a new version cannot remove a step that they rely on.
  */
 final class SeparationAcross {
 
@@ -33,10 +33,13 @@ final class SeparationAcross {
 
     private final Map<String, Process> newest = new TreeMap<>();
 
-    /** Their cases go on, and call the newest version of other processes: a step renamed in both would bind none of them. */
+    /**
+     * Their running cases call the latest version of other processes, so renaming a step in both would disable the
+     * check.
+     */
     private final List<Process> replaced = new ArrayList<>();
 
-    /** @param resources of the deployment, by name; of what cannot be read other rules tell */
+    /** @param resources the deployment's files by name; other rules report unreadable ones */
     SeparationAcross(Map<String, byte[]> resources) {
         resources.forEach((name, content) -> {
             if (name.endsWith(".bpmn")) {
@@ -45,7 +48,7 @@ final class SeparationAcross {
         });
     }
 
-    /** Tells of the newest version that a process has had so far. */
+    /** Registers the latest deployed version of a process. */
     void inForce(String key, String fileName, byte[] content) {
         read(fileName, content, false)
                 .filter(process -> key(process).equals(key))

@@ -11,13 +11,19 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 
-/** A duty that a model declares stands where the engine can enforce it: a mistyped one would silently bind nobody. */
+/**
+ * Requires separation-of-duties and correction notice declarations to be enforceable. A typo would silently disable
+ * them.
+ */
 public final class SeparationRule implements Rule {
 
-    /** Extension property of a step: the steps that must be another person's, as {@code ID} or {@code PROCESS/ID}. */
+    /**
+     * Extension property of a step: the steps that a different person must perform, as {@code ID} or
+     * {@code PROCESS/ID}.
+     */
     public static final String SEPARATE_FROM = "separateFrom";
 
-    /** Extension property of the task that tells an applicant of defects: ids of their tasks that answer it. */
+    /** Extension property of the task that issues a correction notice: the ids of the applicant's response tasks. */
     public static final String DEFECTS_NOTICE = "defectsNotice";
 
     private static final Set<String> TASKS = Set.of("userTask", "serviceTask", "sendTask");
@@ -67,7 +73,7 @@ public final class SeparationRule implements Rule {
         return TASKS.contains(element.getLocalName());
     }
 
-    /** Done by a named person for the office: a group's task, or work outside. */
+    /** Returns whether an identified person performs the step for the office: a group's task or an external task. */
     static boolean isOfficial(Element element) {
         return Bpmn.is(element, "userTask")
                 ? !isApplicants(element)

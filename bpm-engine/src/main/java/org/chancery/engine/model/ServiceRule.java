@@ -16,8 +16,8 @@ import org.chancery.engine.Work.Effects;
 import org.w3c.dom.Element;
 
 /**
- * What every public service owes its applicants: both clocks, a status that the public sees, a rating, and a person for
- * each refusal (个人信息保护法 Art 24; GDPR Art 22). A service is a process with a start form.
+ * Checks the obligations of a public service, meaning a process with a start form: both legal clocks, a public status,
+ * a rating, and human review of every rejection (个人信息保护法 Art 24; GDPR Art 22).
  */
 final class ServiceRule implements Rule {
 
@@ -77,7 +77,7 @@ final class ServiceRule implements Rule {
                     .toList();
         }
 
-        /** No department has a case before its time is counted. */
+        /** The clock must start before any department receives the case. */
         private Stream<Fault> clocks(Set<Element> all) {
             if (all.stream().noneMatch(this::startsClock)) {
                 return Stream.of(new Fault(process, "service.no-clock"));
@@ -92,7 +92,7 @@ final class ServiceRule implements Rule {
             return ways.endsWithout(this::settles).stream().map(end -> new Fault(end, "service.no-status"));
         }
 
-        /** The engine offers the rating of each case that has ended, and hands a bad one to the follow-up. */
+        /** The engine offers a rating when a case ends, and passes a poor one to the follow-up process. */
         private Stream<Fault> rating(Set<Element> all, boolean followedUp) {
             if (all.stream().noneMatch(at -> Bpmn.is(at, "endEvent") && at.getParentNode() == process)) {
                 return Stream.of(new Fault(process, "service.never-rated"));
@@ -100,7 +100,7 @@ final class ServiceRule implements Rule {
             return followedUp ? Stream.empty() : Stream.of(new Fault(process, "service.no-follow-up"));
         }
 
-        /** A person of the office stands between a refusal and what led to it by itself, or can still follow. */
+        /** A department's task must lie between an automatic trigger and the rejection, or be reachable afterwards. */
         private Stream<Fault> refusals(Set<Element> all) {
             List<Element> machines = Stream.of(
                             ways.starts().stream(),
@@ -127,7 +127,7 @@ final class ServiceRule implements Rule {
         }
     }
 
-    /** By the step itself, its event or its listeners. */
+    /** Returns the handlers called by the step, its event definition or its listeners. */
     private static Stream<String> called(Element step) {
         Stream<Element> parts = Bpmn.children(step)
                 .filter(part -> Bpmn.is(part, "extensionElements") || Bpmn.is(part, "messageEventDefinition"))

@@ -15,14 +15,16 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.model.standard.Lint;
 import org.w3c.dom.Element;
 
-/** A message begins one process only, of this deployment or in force. The engine finds that out only while it deploys. */
+/**
+ * Requires each message to start at most one process, new or deployed. The engine detects this only while deploying.
+ */
 final class StartMessageRule implements Rule {
 
     private record Start(ModelFile file, String process, Element event, String message) {}
 
     private final Function<String, Optional<String>> begun;
 
-    /** @param begun the key of the process in force that a message of this name begins */
+    /** @param begun maps a message name to the key of the deployed process that it starts */
     StartMessageRule(Function<String, Optional<String>> begun) {
         this.begun = begun;
     }

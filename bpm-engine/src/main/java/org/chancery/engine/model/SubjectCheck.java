@@ -10,16 +10,15 @@ import org.chancery.engine.form.FormField;
 import org.chancery.engine.form.FormSchema;
 
 /**
- * A field is about the same person in every form that takes it in, or about nobody in all of them. Otherwise what one
- * form seals under a person's key would be sealed again under another's, or written in clear, and an erasure would miss
- * it.
+ * Requires a field to have the same data subject, or none, in every form that edits it. Otherwise a value could be
+ * stored under another subject key or in plaintext, and erasure would miss it.
  */
 final class SubjectCheck {
 
     private record Subject(String file, String name) {}
 
     private final Map<String, Subject> subjects = new HashMap<>();
-    /** Field key to the first form that takes it in in clear. */
+    /** The first form that stores each field in plaintext, by field key. */
     private final Map<String, String> clear = new HashMap<>();
 
     /** Checks a form against those that were checked before. */

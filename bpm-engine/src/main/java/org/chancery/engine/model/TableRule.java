@@ -7,7 +7,7 @@ import org.chancery.engine.Checks.Verdict;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.table.TableCheck;
 
-/** What the {@linkplain TableCheck analysis of decisions} finds. */
+/** Reports the findings of the {@linkplain TableCheck decision table analysis}. */
 enum TableRule implements Rule {
     ERRORS(Verdict::errors),
     WARNINGS(Verdict::warnings);

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** A step's target is a duration, and stands on a step: anywhere else nobody would be held to it. */
+/** Requires a target duration to be valid and set on a step; elsewhere it would be ignored. */
 final class TargetRule implements Rule {
 
     @Override

@@ -8,20 +8,20 @@ import org.chancery.engine.Limits;
 import org.chancery.engine.Work;
 
 /**
- * The work behind an element template, which every node offers and a task sets up by its extension properties. With
- * these an analyst makes a whole service without a programmer.
+ * The built-in service task handler behind an element template, configured by the task's extension properties.
+ * Templates let an analyst build a complete service without code.
  */
 public sealed interface Template extends Work {
 
     /** The names by which models call them. */
     Set<String> WORKS = Set.of(Issue.WORK, Notify.WORK, StartClock.WORK);
 
-    /** Gives the case the next number of a register, and enters there whose it is. */
+    /** Issues the next number of a register and records it for the case. */
     record Issue(String register, String prefix, String numberIn) implements Template {
 
         static final String WORK = "issue";
 
-        /** Keeps models from the registers of the engine, and from those of work that is written in Java. */
+        /** Prevents models from accessing the registers of the engine and of Java handlers. */
         private static final String OF_MODELS = "issued.";
 
         @Override
@@ -30,7 +30,7 @@ public sealed interface Template extends Work {
             Optional<String> holder = context.variable(numberIn)
                     .flatMap(number -> context.registers().find(name, number.toString()));
             if (holder.filter(context.caseNumber()::equals).isPresent()) {
-                return; // a case that comes here again keeps its number
+                return; // idempotent: the case keeps its number
             }
             String number = prefix
                     + String.format(Locale.ROOT, "%06d", context.registers().next(name));
@@ -41,7 +41,7 @@ public sealed interface Template extends Work {
         }
     }
 
-    /** Sets what the public sees of the case, of which the applicant gets a notice. */
+    /** Sets the public status of the case, which notifies the applicant. */
     record Notify(Status status) implements Template {
 
         static final String WORK = "notify";
@@ -57,7 +57,7 @@ public sealed interface Template extends Work {
         }
     }
 
-    /** Starts the legal clock, once: a case that comes here again gains no time. */
+    /** Starts the legal clock. Repeating the step does not restart it. */
     record StartClock(Limits limits) implements Template {
 
         static final String WORK = "startLegalClock";

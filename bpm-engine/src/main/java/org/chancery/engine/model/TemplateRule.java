@@ -17,7 +17,9 @@ import org.chancery.engine.Limits.Days;
 import org.chancery.engine.form.FormSchema;
 import org.w3c.dom.Element;
 
-/** Reads the properties of a {@link Template}; a task that lacks one, or whoever reads the twin without a purpose, is refused. */
+/**
+ * Parses and validates the properties of a {@link Template}. Also rejects tasks that read the twin without a purpose.
+ */
 final class TemplateRule implements Rule {
 
     private static final Pattern CALL = Pattern.compile("[$#]\\{\\s*(\\w+)\\s*}");
@@ -27,7 +29,7 @@ final class TemplateRule implements Rule {
             Arrays.stream(Status.values()).map(Status::name).collect(Collectors.joining("|"));
     private static final Set<String> OF_THE_CLOCK = Set.of(Limits.PROMISED_DUE, Limits.STATUTORY_DUE);
 
-    /** Its message is the property that is missing or wrong. */
+    /** The message is the name of the missing or invalid property. */
     private static final class Wrong extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -56,14 +58,14 @@ final class TemplateRule implements Rule {
         }
     }
 
-    /** By the ids of their tasks; those that are set up wrongly are left out. */
+    /** Returns the templates by task id, omitting misconfigured ones. */
     static Map<String, Template> of(Element process) {
         Map<String, Template> templates = new HashMap<>();
         Bpmn.all(process).forEach(at -> at(at).ifPresent(template -> templates.put(at.getAttribute("id"), template)));
         return templates;
     }
 
-    /** Empty also if it is set up wrongly, which is a finding. */
+    /** Returns the task's template; empty if it has none or is misconfigured, which is reported as a finding. */
     static Optional<Template> at(Element task) {
         try {
             return read(task);
@@ -72,7 +74,7 @@ final class TemplateRule implements Rule {
         }
     }
 
-    /** The name of the work that an element calls. */
+    /** Returns the name of the handler that an element calls. */
     static Optional<String> called(Element at) {
         return Bpmn.extension(at, "delegateExpression")
                 .or(() -> Optional.of(at.getAttribute("delegateExpression")))
@@ -116,7 +118,9 @@ final class TemplateRule implements Rule {
                 new Limits(office(at), Days.working(promised), Days.working(statutory), 0, 1, Map.of()));
     }
 
-    /** Where none is named, the department of the first task beside this one answers for the time. */
+    /**
+     * Returns the office responsible for the deadline; by default, the department of the first task in the same scope.
+     */
     private static String office(Element at) throws Wrong {
         return Bpmn.property(at, "office")
                 .filter(named -> !named.isEmpty())

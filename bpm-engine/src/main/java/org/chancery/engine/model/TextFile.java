@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.Properties;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** Files that pages read as text, and the texts in a {@code .properties} file. */
+/** Validates the encoding of text resources and parses {@code .properties} files. */
 final class TextFile {
 
-    /** Why the texts of a file could not be read. */
+    /** Thrown if a properties file cannot be parsed. */
     static final class Unreadable extends Exception {
         private final int line;
 
@@ -28,7 +28,7 @@ final class TextFile {
 
     private TextFile() {}
 
-    /** What stands against a file that holds texts. */
+    /** Returns the findings for a message bundle. */
     static List<Finding> check(String name, byte[] content) {
         try {
             return texts(new String(content, StandardCharsets.UTF_8)).entrySet().stream()
@@ -40,7 +40,7 @@ final class TextFile {
         }
     }
 
-    /** Every page reads a deployed file as UTF-8, whatever the file says of itself. */
+    /** Requires UTF-8, because pages read every deployed file as UTF-8 regardless of its declared encoding. */
     static Optional<Finding> encoding(String name, byte[] content) {
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(content));
@@ -50,7 +50,7 @@ final class TextFile {
         }
     }
 
-    /** Key to text, as Java's properties files are written. */
+    /** Parses text in the Java properties format. */
     static Map<String, String> texts(String file) throws Unreadable {
         try {
             return load(file);
@@ -71,7 +71,7 @@ final class TextFile {
         return texts;
     }
 
-    /** The reader does not say where it stumbled; what it can read up to a line, it could read up to any before. */
+    /** Finds the failing line by binary search, because the parser does not report it. */
     private static int firstBadLine(String file) {
         List<String> lines = file.lines().toList();
         int good = 0;

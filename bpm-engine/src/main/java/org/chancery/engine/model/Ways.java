@@ -17,18 +17,18 @@ import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /**
- * Where a case may go from each step of a process, whatever its conditions say: along flows and links, into subprocesses
- * and the processes of the same files that it calls and out again, and to the events that wait beside a step.
+ * The possible control flow of a process, ignoring conditions. Edges follow sequence flows and links, enter and leave
+ * subprocesses and called processes from the same files, and lead to boundary events and event subprocesses.
  */
 final class Ways {
 
-    /** @param instead whether the case leaves the step by it, rather than going there besides */
+    /** @param instead whether the token leaves the source, rather than starting a parallel branch */
     private record Way(Element to, boolean instead) {}
 
-    /** Bounds the time and memory of one check: ways, and walks along them, can number the square of the steps. */
+    /** Bounds the time and memory of one check, since edges and traversals can be quadratic in the number of steps. */
     static final class Effort {
 
-        /** Steps and ways that may still be looked at. */
+        /** The number of steps and edges that may still be visited. */
         private int left = 2_000_000;
 
         private void spend(int steps) {
@@ -39,7 +39,7 @@ final class Ways {
         }
     }
 
-    /** Thrown by the constructor and each walk once the {@link Effort} is spent. */
+    /** Thrown by the constructor or a traversal when the {@link Effort} is exhausted. */
     static final class TooIntricate extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -53,7 +53,7 @@ final class Ways {
     private final Map<String, Element> processes;
     private final List<Element> starts;
 
-    /** @param processes all of the same files, by their keys */
+    /** @param processes all processes in the same files, by key */
     Ways(Element process, Map<String, Element> processes, Effort effort) {
         this.effort = effort;
         this.processes = processes;
@@ -69,12 +69,12 @@ final class Ways {
         return starts;
     }
 
-    /** The events on its border that come about without whoever does the step: a timer, a message, a condition. */
+    /** Returns the boundary events that fire independently of the step's performer: timers, messages, conditions. */
     Stream<Element> befalling(Element step) {
         return ways(step).stream().map(Way::to).filter(at -> Bpmn.is(at, "boundaryEvent") && !isRaised(at));
     }
 
-    /** All that can be reached from these steps without going through one that {@code stops}; those are left out. */
+    /** Returns the steps reachable from the sources without entering a step that matches {@code stops}. */
     SequencedSet<Element> reached(Collection<Element> sources, Predicate<Element> stops) {
         SequencedSet<Element> reached = new LinkedHashSet<>();
         Deque<Element> next = new ArrayDeque<>(sources);
@@ -87,7 +87,7 @@ final class Ways {
         return reached;
     }
 
-    /** The ends at which a case can stop although no branch of it has passed a step that {@code settles}. */
+    /** Returns the ends that a case can reach without any branch passing a step that matches the predicate. */
     List<Element> endsWithout(Predicate<Element> settles) {
         Set<Element> lastFirst = reached(starts, settles.or(Ways::isThrown)).reversed();
         Set<Element> open = new HashSet<>();
@@ -107,8 +107,8 @@ final class Ways {
     }
 
     /**
-     * Of parallel branches one is enough to settle a case; of alternatives each has to. Which branches of an inclusive
-     * gateway go together only its conditions know, so it is given the benefit of the doubt.
+     * One matching branch suffices among parallel branches, but every alternative must match. An inclusive gateway is
+     * optimistically treated as parallel, since its combinations depend on the conditions.
      */
     private boolean leavesOpen(Element at, Set<Element> open) {
         boolean chooses = Bpmn.is(at, "exclusiveGateway") || Bpmn.is(at, "eventBasedGateway");
@@ -131,12 +131,16 @@ final class Ways {
 
     private void add(Element at, Element to, boolean instead) {
         effort.spend(1);
-        if (at != null && to != null) { // a reference that leads nowhere is another rule's
+        if (at != null && to != null) { // another rule reports dangling references
             from.computeIfAbsent(at, none -> new ArrayList<>()).add(new Way(to, instead));
         }
     }
 
-    /** Joins the steps of one scope. @return the scopes that they lead into */
+    /**
+     * Connects the steps of one scope.
+     *
+     * @return the scopes that they lead into
+     */
     private Stream<Element> join(Element scope) {
         Map<String, Element> steps = new HashMap<>();
         within(scope).forEach(step -> steps.put(step.getAttribute("id"), step));
@@ -168,14 +172,14 @@ final class Ways {
         return inner.stream();
     }
 
-    /** Where the flows that leave a step begin: at the ends of what it holds, or at the step itself. */
+    /** Returns where a step's outgoing flows start: at the end events of its inner scope, or at the step itself. */
     private Stream<Element> exits(Element step) {
         return step != null && content(step) instanceof Element content
                 ? within(content).filter(at -> Bpmn.is(at, "endEvent") && !isThrown(at))
                 : Stream.of(step);
     }
 
-    /** The events in a scope, however deep, that raise something. */
+    /** Returns the events in a scope, at any depth, that throw an error, escalation or cancellation. */
     private Stream<Element> raising(Element scope) {
         return within(scope).flatMap(at -> {
             boolean throwing = Bpmn.is(at, "endEvent") || Bpmn.is(at, "intermediateThrowEvent");
@@ -193,7 +197,7 @@ final class Ways {
         return all.stream();
     }
 
-    /** The scope that a step holds or calls; null if there is none among these files. */
+    /** Returns the scope that a step contains or calls; {@code null} if there is none in these files. */
     private Element content(Element step) {
         if (Bpmn.is(step, "callActivity")) {
             return processes.get(step.getAttribute("calledElement"));
@@ -201,7 +205,7 @@ final class Ways {
         return Bpmn.is(step, "subProcess") || Bpmn.is(step, "transaction") ? step : null;
     }
 
-    /** Such an end goes on where it is caught, to which there is a way of its own. */
+    /** Such an end event continues at its catch event, which has its own edge. */
     private static boolean isThrown(Element end) {
         return Bpmn.is(end, "endEvent")
                 && !Bpmn.is((Element) end.getParentNode(), "process")

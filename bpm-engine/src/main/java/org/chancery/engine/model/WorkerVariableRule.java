@@ -11,8 +11,8 @@ import org.chancery.engine.gate.PublicFacts;
 import org.w3c.dom.Element;
 
 /**
- * What a worker outside, or another case, is given or may set stands in clear: neither who applied, nor a field that a
- * form keeps as personal. Only the step that reads the twin fills such a field: what it brings of a household is sealed.
+ * Forbids exchanging personal fields or reserved variables with external workers or other cases, because they would be
+ * in plaintext. Only the step that reads the twin may set a personal field; its household data is encrypted.
  */
 final class WorkerVariableRule implements Rule {
 

@@ -1,59 +1,61 @@
 /**
- * Models: what may be deployed, how it is checked, and what is in force.
+ * Validates, deploys and provides process models.
  *
- * <h2>Rules for those who write models</h2>
+ * <h2>Rules for model authors</h2>
  *
  * <ul>
- *   <li>Files of a deployment: {@code .bpmn}, {@code .dmn}, {@code .form}, {@code .properties}, all in UTF-8. What no page
- *       could read is refused when it is deployed. A form lies in the same
- *       deployment as the process that uses it; its {@code id} is its key. Elements name it by
- *       {@code camunda:formRef="key" camunda:formRefBinding="deployment"}, not by {@code camunda:formKey}.
- *   <li>A process keeps the rules of BPMN 2.0.2 and uses nothing that the engine would ignore: see {@link
- *       org.chancery.engine.model.standard}. Each path leads to an end event.
- *   <li>Elements stand at most 100 deep; an expression has at most 1,000 characters.
- *   <li>{@code errorRef} names the id of an {@code <error>} of the same file. {@code camunda:in businessKey} is refused:
- *       a called process belongs to its caller's case.
- *   <li>Extensions stand in the namespace {@code http://camunda.org/schema/1.0/bpmn} and in no other, within
- *       {@code extensionElements} or as attributes; tasks of a type are {@code camunda:type="external"}. Other namespaces
- *       hold attributes only, and the diagram.
- *   <li>Expressions ({@code ${…}}) hold variables, literals and operators only: no properties, no calls. Available
- *       always: {@code applicant} (person id), {@code caseNumber}, {@code organisation}. Work is called by
- *       {@code camunda:delegateExpression="${name}"} and by no other means.
- *   <li>Conditions and decisions in FEEL ({@code language="feel"}), without {@code now()}, {@code today()},
- *       {@code random number()}, {@code uuid()} and external functions, which would not replay.
- *   <li>No two rows of a table match one input under {@code UNIQUE}, or with different outputs under {@code ANY}; cells
- *       fit their column: see {@link org.chancery.engine.table}.
- *   <li>A decision with several outputs hands them on one by one:
- *       {@code <camunda:outputParameter name="reason"><camunda:script scriptFormat="feel">decisionResult[1].reason}.
- *   <li>A user task has {@code camunda:candidateGroups="amr"} (one organisation code), or
- *       {@code camunda:assignee="${applicant}"} when it falls to the applicant; and a form. {@code potentialOwner} and its like are refused.
- *   <li>The extension property {@code separateFrom} of a group's task or an external task lists such tasks of its process
- *       that the same person must not do, in either order; naming itself, each of its instances is another person's.
- *       {@code PROCESS/ID} names one of another process, for cases that run both.
- *   <li>The extension property {@code defectsNotice} marks the task that tells an applicant what is missing, and names
- *       the applicant's task that answers it. No such task begins again before that answer.
- *   <li>The extension property {@code opensDocuments} of a user task, {@code true} or {@code false}, says whether it opens
- *       the applicant's documents. Without it, only one whose form shows every personal field of the start form does.
- *   <li>An external task's topic is the code of the organisation whose workers do it, or begins with it ({@code it-pay});
- *       so are the names of messages and signals that workers send. Extension properties of the task list the variables
- *       that its worker is given ({@code workerInputs}) and may set ({@code workerResults}); without them there are none.
- *   <li>The process's extension property {@code jurisdiction} names the public field of its start form by which cases are
- *       given to shards; without it all are filed in the main one.
- *   <li>A send task, or an event that throws a message, sends to another case by
- *       {@code camunda:delegateExpression="${sendMessage}"} and its {@code messageRef}. Its property {@code recipient} names
- *       the variable that holds that case's number, {@code messageFields} the variables that go along. The message is kept
- *       until the other case waits for one of that name, or ends. Where it waits, {@code messageFields} names what it takes
- *       of them; {@code sender} is the sending case's number. Whoever may enter a recipient can have any case sent to:
- *       the receiving model decides whom it believes.
- *   <li>A service task or send task may call the work of a {@link org.chancery.engine.model.Template}, with extension
- *       properties: {@code ${startLegalClock}} ({@code promised} and {@code statutory} in working days, {@code office}),
- *       {@code ${issue}} ({@code register}, {@code prefix}, {@code numberIn}), {@code ${notify}} ({@code status}). An
- *       external task of the topic {@code twin-read} has a {@code purpose}.
- *   <li>A process whose extension property {@code exOfficio} is {@code true} has no start form and no task for the
- *       applicant: the twin of the city or its operators open its cases.
- *   <li>Texts: {@code <processKey>_en.properties} and {@code <processKey>_zh_CN.properties}, UTF-8, with {@code title},
- *       {@code summary}, {@code element.<id>}, {@code field.<key>}, {@code option.<key>.<value>}; for decisions
- *       {@code decision.<id>}, {@code column.<expression or name>} and {@code rule.<id>}.
+ *   <li>A deployment contains {@code .bpmn}, {@code .dmn}, {@code .form} and {@code .properties} files in UTF-8.
+ *       Unreadable files are rejected. A form must be deployed with the process that uses it, and its {@code id} is its
+ *       key. Reference it with {@code camunda:formRef="key" camunda:formRefBinding="deployment"}, not
+ *       {@code camunda:formKey}.
+ *   <li>A process must conform to BPMN 2.0.2 and use nothing that the engine would ignore; see
+ *       {@link org.chancery.engine.model.standard}. Every path must lead to an end event.
+ *   <li>Elements may be nested 100 deep, and an expression may have 1,000 characters.
+ *   <li>{@code errorRef} must be the id of an {@code <error>} in the same file. {@code camunda:in businessKey} is
+ *       rejected, because a called process belongs to its caller's case.
+ *   <li>Extensions must use the namespace {@code http://camunda.org/schema/1.0/bpmn}, inside {@code extensionElements}
+ *       or as attributes. The only task type is {@code camunda:type="external"}. Other namespaces are allowed only for
+ *       attributes and the diagram.
+ *   <li>Expressions ({@code ${…}}) may contain only variables, literals and operators: no properties or calls.
+ *       {@code applicant} (a person id), {@code caseNumber} and {@code organisation} are always available. Service task
+ *       handlers can be called only with {@code camunda:delegateExpression="${name}"}.
+ *   <li>FEEL conditions ({@code language="feel"}) and decisions must not use {@code now()}, {@code today()},
+ *       {@code random number()}, {@code uuid()} or external functions, which cannot be replayed.
+ *   <li>Rules of a decision table must not overlap under {@code UNIQUE}, or overlap with different outputs under
+ *       {@code ANY}. Cells must match their column's type; see {@link org.chancery.engine.table}.
+ *   <li>Map the outputs of a multi-output decision individually: {@code <camunda:outputParameter
+ *       name="reason"><camunda:script scriptFormat="feel">decisionResult[1].reason}.
+ *   <li>A user task needs a form, and either {@code camunda:candidateGroups="amr"} (one organisation code) or {@code
+ *       camunda:assignee="${applicant}"}. {@code potentialOwner} and similar elements are rejected.
+ *   <li>The extension property {@code separateFrom} of a group's task or an external task lists tasks that the same
+ *       person must not also perform, in either order. If a task lists itself, each instance needs a different person.
+ *       {@code PROCESS/ID} refers to a task in another process of the same case.
+ *   <li>The extension property {@code defectsNotice} marks a task that issues a correction notice, and names the
+ *       applicant's response task. No further notice task can start before that response.
+ *   <li>The extension property {@code opensDocuments} ({@code true} or {@code false}) sets whether a user task grants
+ *       access to the applicant's documents. By default, it does so only if its form shows every personal field of the
+ *       start form.
+ *   <li>An external task's topic must equal or start with the code of the workers' organisation ({@code it-pay}), as
+ *       must the names of messages and signals that workers send. The extension properties {@code workerInputs} and
+ *       {@code workerResults} list the variables that the worker receives and may set; both default to none.
+ *   <li>The process's extension property {@code jurisdiction} names the public start form field that routes cases to
+ *       shards. Without it, all cases go to the main shard.
+ *   <li>A send task or message throw event sends to another case with {@code
+ *       camunda:delegateExpression="${sendMessage}"} and its {@code messageRef}. The property {@code recipient} names
+ *       the variable with the target case number, and {@code messageFields} the variables to send. The message is
+ *       buffered until the target case waits for that message name or ends. On the receiving element,
+ *       {@code messageFields} lists the accepted variables; {@code sender} is the sending case's number. A user who can
+ *       enter a recipient can address any case, so the receiving model must decide which senders to trust.
+ *   <li>A service task or send task may call a {@link org.chancery.engine.model.Template}, configured by extension
+ *       properties: {@code ${startLegalClock}} ({@code promised} and {@code statutory} in working days,
+ *       {@code office}), {@code ${issue}} ({@code register}, {@code prefix}, {@code numberIn}) or {@code ${notify}}
+ *       ({@code status}). An external task with the topic {@code twin-read} needs a {@code purpose}.
+ *   <li>A process whose extension property {@code exOfficio} is {@code true} has no start form and no applicant tasks.
+ *       The city's twin or its operators start its cases.
+ *   <li>Message bundles are {@code <processKey>_en.properties} and {@code <processKey>_zh_CN.properties}, in UTF-8.
+ *       Their keys are {@code title}, {@code summary}, {@code element.<id>}, {@code field.<key>} and
+ *       {@code option.<key>.<value>}; for decisions, {@code decision.<id>}, {@code column.<expression or name>} and
+ *       {@code rule.<id>}.
  * </ul>
  */
 package org.chancery.engine.model;

@@ -12,9 +12,9 @@ import org.chancery.engine.casefile.Sql;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The table {@code CH_CONTACT}: through which channels an applicant is reached. The address itself is a personal field of
- * one of their cases that no form shows. So it is sealed under their key, and whoever erases finds them in that case.
- * So is the last {@link Offer}, which has no row here.
+ * Stores the notification channels of applicants in {@code CH_CONTACT}. The address is a hidden personal field of one
+ * of the applicant's cases, so it is encrypted with their subject key and covered by erasure. The latest {@link Offer}
+ * is stored the same way, without a row in this table.
  */
 record ContactTable(Connection connection) {
 
@@ -26,7 +26,7 @@ record ContactTable(Connection connection) {
         return kept(applicant).stream().map(Kept::channel).toList();
     }
 
-    /** Those that can be read: none once the applicant is erased. */
+    /** Returns the contacts that can be decrypted; none after the applicant is erased. */
     List<Contact> of(String applicant, PersonKeys keys) {
         return kept(applicant).stream()
                 .flatMap(kept -> opened(kept.caseNumber(), field(kept.channel()), keys)
@@ -35,7 +35,7 @@ record ContactTable(Connection connection) {
                 .toList();
     }
 
-    /** @param file the applicant's oldest */
+    /** @param file the applicant's oldest case */
     Optional<Offer> offer(CaseFile file, String channel, PersonKeys keys) {
         return opened(file.number(), field(channel + OFFERED), keys).map(written -> Offer.read(channel, written));
     }
@@ -44,7 +44,7 @@ record ContactTable(Connection connection) {
         seal(file, field(offer.contact().channel() + OFFERED), offer.written(), keys);
     }
 
-    /** @param file of the applicant, whose key was made */
+    /** @param file a case of the applicant, whose subject key must exist */
     void put(CaseFile file, Contact contact, PersonKeys keys) {
         seal(file, field(contact.channel()), contact.address(), keys);
         Object[] values = {contact.language(), file.number(), file.applicant(), contact.channel()};
@@ -58,9 +58,9 @@ record ContactTable(Connection connection) {
     }
 
     /**
-     * The sealed field stays, as it does in the ledger, until its key is erased.
+     * Removes a contact. The encrypted address stays readable, as in the ledger, until its key is erased.
      *
-     * @return false if there was none
+     * @return {@code false} if there was none
      */
     boolean remove(String applicant, String channel) {
         String delete = "delete from CH_CONTACT where APPLICANT_ = ? and CHANNEL_ = ?";

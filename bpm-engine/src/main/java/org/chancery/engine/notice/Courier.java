@@ -30,23 +30,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A round: takes what waits in the outbox to one channel, on a thread of its own. A trip is two records: that these
- * notices are being handed over, and what came of it. In between, nobody else will touch them.
+ * A background task that sends the outbox's notifications through one channel, on its own thread. Each batch writes two
+ * records: one claims the notifications exclusively, and one stores the outcomes.
  */
 public final class Courier implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
 
     /**
-     * Sent side by side; so many can be left unconfirmed by a leader that dies. With fewer, a server that takes a second
-     * over each would need more than a minute for 500.
+     * Notifications sent in parallel, and so the most that a leader crash can leave unconfirmed. With fewer, a server
+     * that takes a second for each would need more than a minute for 500.
      */
     private static final int A_TRIP = 16;
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
 
-    /** With these pauses, a day. */
+    /** About one day, with this backoff. */
     private static final int ATTEMPTS = 33;
 
     private final NoticeChannel channel;
@@ -56,7 +56,7 @@ public final class Courier implements Runnable {
     private final InstantSource clock;
     private final AtomicBoolean away = new AtomicBoolean();
 
-    /** What is known of the last trip and not yet recorded; only who is {@link #away} touches it. */
+    /** Unrecorded outcomes of the last batch. Accessed only by the thread that holds {@link #away}. */
     private final Map<Item, Outcome> outcomes = new HashMap<>();
 
     private String claim = "";
@@ -70,7 +70,7 @@ public final class Courier implements Runnable {
         this.clock = clock;
     }
 
-    /** Returns at once. */
+    /** Starts dispatching in the background and returns immediately. */
     @Override
     public void run() {
         if (away.compareAndSet(false, true)) {
@@ -95,7 +95,7 @@ public final class Courier implements Runnable {
         }
     }
 
-    /** @return whether to go on at once: a channel that takes nothing is not asked again before the next round */
+    /** @return whether to continue immediately; an unavailable channel is not retried until the next run */
     private boolean trip() {
         claim = UUID.randomUUID().toString();
         Map<Item, Letter> letters = transactions.run(this::take);
@@ -114,7 +114,7 @@ public final class Courier implements Runnable {
             Optional<Letter> letter = letter(connection, item);
             letter.ifPresent(found -> letters.put(item, found));
             outbox.claim(item, claim);
-            // Should the outcome of this record not be known, nothing is sent, and that is what is settled.
+            // If the outcome of this commit is unknown, nothing is sent and this default is recorded.
             outcomes.put(item, isWanted(connection, item) ? Outcome.NOT_NOW : Outcome.REFUSED);
         }
         if (!due.isEmpty()) {
@@ -123,14 +123,14 @@ public final class Courier implements Runnable {
         return letters;
     }
 
-    /** False if the address was taken back or erased since. A key that is not found may be only out of reach. */
+    /** Returns {@code false} if the address was removed or erased. A missing key may just be unavailable. */
     private boolean isWanted(Connection connection, Item item) {
         CaseFile file = new CaseTable(connection).byNumber(item.caseNumber()).orElseThrow();
         List<String> channels = new ContactTable(connection).channels(file.applicant());
         return channels.contains(channel.name()) && !keys.erased(file.applicant());
     }
 
-    /** Empty if there is no address that can be read. */
+    /** Builds the message; empty if no address can be decrypted. */
     private Optional<Letter> letter(Connection connection, Item item) {
         Notice notice = new NoticeTable(connection).one(item.caseNumber(), item.number());
         CaseFile file = new CaseTable(connection).byNumber(item.caseNumber()).orElseThrow();
@@ -144,7 +144,7 @@ public final class Courier implements Runnable {
     private Outcome send(Letter letter) {
         try {
             return Objects.requireNonNull(channel.send(letter));
-        } catch (RuntimeException | LinkageError e) { // what it says may quote the address
+        } catch (RuntimeException | LinkageError e) { // its message may quote the address
             LOG.error(
                     "Channel {} failed with {}; the notification will not be retried",
                     channel.name(),

@@ -19,17 +19,17 @@ import org.operaton.bpm.engine.impl.interceptor.CommandContextListener;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
- * Makes the notice of a transaction, at its end: however often a case's status and dates were set on the way, its applicant
- * is told once how it stands, and only if that is not what they were told last.
+ * Creates a case's notification at the end of a transaction. However often the status and dates changed, the applicant
+ * gets one notification of the final state, and only if it differs from the previous one.
  */
 public record Herald(String caseNumber, boolean filed, InstantSource clock) implements CommandContextListener {
 
-    /** The running transaction opens this case. */
+    /** Registers a listener for the transaction that starts this case. */
     public static void ofFiling(String caseNumber, InstantSource clock) {
         Context.getCommandContext().registerCommandContextListener(new Herald(caseNumber, true, clock));
     }
 
-    /** The running transaction may change what the public sees of this case. */
+    /** Registers a listener for a transaction that may change the public state of this case. */
     public static void ofChange(String caseNumber, InstantSource clock) {
         Context.getCommandContext().registerCommandContextListener(new Herald(caseNumber, false, clock));
     }
@@ -41,7 +41,7 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
         Optional<Instant> paused = notices.hold(caseNumber);
         CaseFile file = new CaseTable(connection).byNumber(caseNumber).orElseThrow();
         if (file.isExOfficio()) {
-            return; // there is no applicant to tell
+            return; // there is no applicant to notify
         }
         Told last = notices.last(caseNumber);
         Instant now = clock.instant();
@@ -71,7 +71,7 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
             return Optional.of(Kind.RECEIVED);
         }
         if (file.status() == Status.SUPPLEMENT_ASKED) {
-            return Optional.empty(); // what the office's clock does meanwhile is told when it is the office's turn
+            return Optional.empty(); // clock changes are reported once the case is back with the office
         }
         if (paused != last.paused().isPresent()) {
             return Optional.of(paused ? Kind.PAUSED : Kind.RESUMED);
@@ -79,14 +79,14 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
         return Optional.of(Kind.RESCHEDULED).filter(kind -> !paused && !last.hasDatesOf(file));
     }
 
-    /** The next date that the office is held to. */
+    /** Returns the office's next deadline. */
     static Optional<Instant> officesDate(CaseFile file, Instant now) {
         return Stream.concat(file.promisedAt().stream(), file.statutoryAt().stream())
                 .filter(date -> !date.isBefore(now))
                 .findFirst();
     }
 
-    /** Of the task that this transaction gives them, which is in no table yet. */
+    /** Returns the due date of the applicant's task created in this transaction, which is not flushed yet. */
     private static Optional<Instant> applicantsDate(CommandContext context, CaseFile file) {
         return context.getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream()
                 .filter(task -> !task.isDeleted() && file.applicant().equals(task.getAssignee()))
@@ -98,6 +98,6 @@ public record Herald(String caseNumber, boolean filed, InstantSource clock) impl
 
     @Override
     public void onCommandFailed(CommandContext context, Throwable failure) {
-        // nothing has changed, so there is nothing to tell
+        // nothing changed, so there is nothing to notify
     }
 }

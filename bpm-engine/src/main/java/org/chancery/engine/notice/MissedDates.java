@@ -12,13 +12,16 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.gate.Transition;
 import org.chancery.engine.notice.NoticeTable.Told;
 
-/** A round: tells applicants that the date they were told has passed. Many share a record, which is of no case. */
+/**
+ * A background task that notifies applicants when an announced date has passed. Each batch is one record without a
+ * case.
+ */
 public record MissedDates(Transactions transactions, InstantSource clock) implements Runnable {
 
-    /** Promises end at closing time, all at once; their cases' rows are held while the record is made. */
+    /** Limits the case rows locked per record, because many deadlines expire together at closing time. */
     private static final int AT_ONCE = 100;
 
-    /** Then the other rounds have their turn. */
+    /** Prevents starving other background tasks. */
     private static final int RECORDS_A_ROUND = 10;
 
     @Override
@@ -36,7 +39,7 @@ public record MissedDates(Transactions transactions, InstantSource clock) implem
         for (String number : notices.overdue(now, AT_ONCE)) {
             Optional<Instant> paused = notices.hold(number);
             Told last = notices.last(number);
-            if (notices.isOverdue(number, last.number(), now)) { // it may have been decided this moment
+            if (notices.isOverdue(number, last.number(), now)) { // recheck: the case may have been decided concurrently
                 CaseFile file = new CaseTable(connection).byNumber(number).orElseThrow();
                 notices.add(file, last.next(Kind.LATE, file, paused), now, Herald.officesDate(file, now));
                 told++;

@@ -28,14 +28,17 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.engine.identity.Acting;
 import org.chancery.ledger.PersonKeys;
 
-/** The face of notices. Its records are of no case: when somebody reads their notices is not their clerks' business. */
+/**
+ * Manages notifications and contact addresses. Its records have no case, so clerks cannot see when an applicant reads a
+ * notification.
+ */
 public record NoticeDesk(Transactions transactions, PersonKeys keys, List<NoticeChannel> ways, InstantSource clock)
         implements Notices {
 
-    /** Of an e-mail address, RFC 5321 §4.5.3.1.3. */
+    /** Maximum length of an e-mail address (RFC 5321 §4.5.3.1.3). */
     private static final int LONGEST_ADDRESS = 254;
 
-    /** Somebody waits at a screen. A channel that takes longer goes on unwatched. */
+    /** Short, because a user is waiting. A slower send continues in the background. */
     private static final Duration CHANNEL_PATIENCE = Duration.ofSeconds(3);
 
     @Override
@@ -96,7 +99,7 @@ public record NoticeDesk(Transactions transactions, PersonKeys keys, List<Notice
         });
         Outcome outcome = CompletableFuture.supplyAsync(
                         () -> way.sendCode(contact, offer.code(), clock.instant()), Thread::startVirtualThread)
-                .exceptionally(failure -> Outcome.UNKNOWN) // what it says may quote the address
+                .exceptionally(failure -> Outcome.UNKNOWN) // its message may quote the address
                 .completeOnTimeout(Outcome.UNKNOWN, CHANNEL_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
         if (outcome == Outcome.REFUSED || outcome == Outcome.NOT_NOW) {
@@ -117,7 +120,7 @@ public record NoticeDesk(Transactions transactions, PersonKeys keys, List<Notice
             }
             return right;
         });
-        if (!met) { // only now, or the try would not be counted
+        if (!met) { // throw after the commit, so that the attempt is counted
             throw invalid("code", "notice.code");
         }
     }
@@ -143,7 +146,7 @@ public record NoticeDesk(Transactions transactions, PersonKeys keys, List<Notice
         tell(connection, "contact-set", contact.channel());
     }
 
-    /** Holds the person's oldest case, which keeps their addresses: what they ask at once is done and counted in turn. */
+    /** Serialises a person's concurrent requests by locking their oldest case, which stores their addresses. */
     private <T> T inTurn(Actor actor, BiFunction<Connection, CaseFile, T> act) {
         CaseFile first = transactions
                 .run(connection -> oldest(connection, actor))

@@ -13,13 +13,13 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.gate.VersionInForce;
 
-/** The table {@code CH_NOTICE}. Whoever adds a notice holds the row of its case, so that two do not get one number. */
+/** Accesses {@code CH_NOTICE}. Callers must lock the case before adding a notification, so that numbers are unique. */
 record NoticeTable(Connection connection) {
 
     private static final String SHOWN =
             "select n.*, c.DEFINITION_ID_ from CH_NOTICE n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
 
-    /** What a notice told of its case; number 0 stands for what goes without saying. */
+    /** The case state that a notification reported. Number 0 is the implicit initial state. */
     record Told(
             int number,
             Kind kind,
@@ -57,7 +57,7 @@ record NoticeTable(Connection connection) {
                 .orElse(Told.NOTHING);
     }
 
-    /** Locks the case's row; since when its clock is paused, if it is. */
+    /** Locks the case row and returns when its legal clock was paused, if it is paused. */
     Optional<Instant> hold(String caseNumber) {
         return Sql.ask(
                         connection,
@@ -67,7 +67,7 @@ record NoticeTable(Connection connection) {
                 .getFirst();
     }
 
-    /** Adds the next notice of a case, and puts it in the outbox of each channel for which its applicant has an address. */
+    /** Adds a case's next notification and enqueues it for each channel for which the applicant has an address. */
     void add(CaseFile file, Told told, Instant at, Optional<Instant> due) {
         if (told.number() > 1) {
             Sql.change(
@@ -91,13 +91,16 @@ record NoticeTable(Connection connection) {
                 told.statutory(),
                 told.paused(),
                 due,
-                due.filter(date -> told.status() != Status.SUPPLEMENT_ASKED)); // the office answers for its own dates
+                due.filter(date -> told.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
         for (String channel : new ContactTable(connection).channels(file.applicant())) {
             new Outbox(connection).put(file.number(), told.number(), channel, at);
         }
     }
 
-    /** Cases whose newest notice told a date that has passed. The lower bound keeps the index clear of all others. */
+    /**
+     * Returns the cases whose latest announced date has passed. The lower bound makes the index scan skip unmonitored
+     * rows.
+     */
     List<String> overdue(Instant now, int most) {
         return Sql.ask(
                 connection,

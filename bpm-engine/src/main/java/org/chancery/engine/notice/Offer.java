@@ -13,22 +13,22 @@ import org.chancery.engine.Notices;
 import org.chancery.engine.Notices.Contact;
 
 /**
- * An address that somebody says is theirs, and the code that was sent there. It stays when it is confirmed or void, since
- * it also counts their codes.
+ * An address that a user claims, and the verification code sent to it. It is retained after confirmation or
+ * invalidation, because it also enforces the daily code limit.
  *
- * @param until when the code stops holding
- * @param tries that are left
- * @param codes how many were sent {@code since} then
+ * @param until when the code expires
+ * @param tries the remaining attempts
+ * @param codes the number of codes sent in the day starting at {@code since}
  */
 record Offer(Contact contact, String code, Instant until, int tries, boolean confirmed, int codes, Instant since) {
 
-    /** With eight digits and five codes a day, a guesser needs ten thousand years. */
+    /** With eight digits and five codes a day, guessing takes about ten thousand years. */
     private static final int TRIES = 5;
 
     private static final Duration DAY = Duration.ofDays(1);
     private static final SecureRandom CHANCE = new SecureRandom();
 
-    /** @throws NotPermitted if the day's codes are used up */
+    /** @throws NotPermitted if the daily code limit is reached */
     static Offer after(Optional<Offer> last, Contact contact, Instant now) {
         Optional<Offer> today = last.filter(offer -> now.isBefore(offer.since.plus(DAY)));
         int codes = today.map(Offer::codes).orElse(0);
@@ -87,7 +87,7 @@ record Offer(Contact contact, String code, Instant until, int tries, boolean con
                 Instant.parse(parts[5]));
     }
 
-    /** Without the code. */
+    /** Omits the code. */
     @Override
     public String toString() {
         return "Offer[" + contact + "]";

@@ -9,15 +9,15 @@ import java.util.stream.Collectors;
 import org.chancery.engine.Notices.Delivery;
 import org.chancery.engine.casefile.Sql;
 
-/** The table {@code CH_NOTICE_OUTBOX}: one row for each notice and channel, which never holds an address. */
+/** Accesses {@code CH_NOTICE_OUTBOX}, which has one row per notification and channel and never contains addresses. */
 record Outbox(Connection connection) {
 
     private static final String ONE = " where CASE_NUMBER_ = ? and NUMBER_ = ? and CHANNEL_ = ?";
 
-    /** @param attempts made before this one */
+    /** @param attempts the number of earlier attempts */
     record Item(String caseNumber, int number, String channel, int attempts) {}
 
-    /** Unless it is there, or was. */
+    /** Enqueues a notification, unless it was enqueued for this channel before. */
     void put(String caseNumber, int number, String channel, Instant now) {
         if (!deliveries(caseNumber, number).containsKey(channel)) {
             Sql.change(
@@ -45,7 +45,7 @@ record Outbox(Connection connection) {
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Oldest first; only what waits has a time. */
+    /** Returns the due items, oldest first. Only waiting items have a due time. */
     List<Item> due(String channel, Instant now, int most) {
         return Sql.ask(
                 connection,
@@ -57,7 +57,7 @@ record Outbox(Connection connection) {
                 most);
     }
 
-    /** @param claim tells this attempt from any other, also of another leader */
+    /** @param claim identifies this attempt uniquely, also across leaders */
     void claim(Item item, String claim) {
         set(item, Delivery.UNCONFIRMED, claim, Optional.empty());
     }

@@ -1,2 +1,2 @@
-/** What applicants are told of their cases. */
+/** Notifies applicants about their cases. */
 package org.chancery.engine.notice;

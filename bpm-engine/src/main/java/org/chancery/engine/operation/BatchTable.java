@@ -22,20 +22,22 @@ import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
 import org.chancery.engine.casefile.Sql;
 
-/** The tables {@code CH_BATCH} and {@code CH_BATCH_ITEM}. Whatever changes a batch changes its own row first, and so holds it. */
+/**
+ * Accesses {@code CH_BATCH} and {@code CH_BATCH_ITEM}. Every change updates the batch row first, which locks the batch.
+ */
 record BatchTable(Connection connection) {
 
     private static final String WAITING = "WAITING";
     private static final String DONE = "DONE";
     private static final String FAILED = "FAILED";
 
-    /** A batch, and the order under which its items are done. */
+    /** A batch and the operation context in which its items run. */
     record Kept(Batch batch, Order order) {}
 
-    /** An item at its place in the batch. */
+    /** An item with its position in the batch. */
     record Placed(int place, String id, String caseNumber) {}
 
-    /** An item that was refused, or is stuck again. */
+    /** An item that was rejected or has a new incident. */
     record Failed(int place, Failure failure) {}
 
     void insert(String id, Request request, String service, Order order, Instant now, List<Item> items) {
@@ -98,7 +100,7 @@ record BatchTable(Connection connection) {
         return ask("where SUBJECT_ = ? and ACT_ = ?", subject, act);
     }
 
-    /** Those that carry out the transitional rule of an enactment. */
+    /** Returns the batches that apply a release's transitional rule. */
     List<Kept> under(String enactment) {
         return Sql.ask(
                         connection,
@@ -110,12 +112,12 @@ record BatchTable(Connection connection) {
                 .toList();
     }
 
-    /** Numbers of all cases of this batch. */
+    /** Returns the numbers of all cases in the batch. */
     List<String> cases(String id) {
         return Sql.ask(connection, "select CASE_ from CH_BATCH_ITEM where BATCH_ = ?", row -> row.getString(1), id);
     }
 
-    /** Numbers of the cases that this batch has done, in its order. */
+    /** Returns the numbers of the cases that the batch has completed, in batch order. */
     List<String> done(String id) {
         return Sql.ask(
                 connection,
@@ -125,7 +127,7 @@ record BatchTable(Connection connection) {
                 DONE);
     }
 
-    /** The same of all batches that do this about a subject. */
+    /** Returns the cases completed by all batches with this subject and action. */
     Set<String> done(String subject, Act act) {
         return about(subject, act).stream()
                 .flatMap(kept -> done(kept.batch().id()).stream())
@@ -148,9 +150,10 @@ record BatchTable(Connection connection) {
     }
 
     /**
-     * Ticks an item off with the running transaction, and the batch with its last one.
+     * Marks an item as processed in the current transaction, and finishes the batch after its last item.
      *
-     * @return false if the batch does not run, or the item was ticked off before: the transaction must not stand then
+     * @return {@code false} if the batch is not running or the item was already processed; the caller must then roll
+     *     back
      */
     boolean tick(String id, Placed item, Optional<Failure> failure) {
         String count = failure.isPresent() ? "FAILED_ = FAILED_ + 1" : "DONE_ = DONE_ + 1";
@@ -178,7 +181,7 @@ record BatchTable(Connection connection) {
         return ticked;
     }
 
-    /** @return whether it was in that state */
+    /** @return whether the batch was in the expected state */
     boolean turn(String id, State from, State to) {
         return Sql.change(connection, "update CH_BATCH set STATE_ = ? where ID_ = ? and STATE_ = ?", to, id, from) == 1;
     }
@@ -200,7 +203,7 @@ record BatchTable(Connection connection) {
                 DONE);
     }
 
-    /** Lets all its failures wait again, under another order. */
+    /** Requeues all failed items under a new operation context. */
     void repeat(Batch batch, List<Failed> items, Order order) {
         Sql.change(
                 connection,
@@ -242,7 +245,7 @@ record BatchTable(Connection connection) {
                 row.getLong("DONE_"),
                 row.getLong("FAILED_"));
         Role role = Role.valueOf(row.getString("ROLE_"));
-        // Without groups: a batch takes and completes nobody's task.
+        // No groups: a batch never claims or completes tasks.
         Actor actor = new Actor(batch.by(), row.getString("ORG_"), Set.of(role), Set.of());
         return new Kept(batch, new Order(actor, role, batch.ground(), Optional.of(batch.id()), mandate(batch.id())));
     }

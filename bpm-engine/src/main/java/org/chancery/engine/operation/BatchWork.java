@@ -22,14 +22,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works off the running batches, on a thread of its own so that no other round waits for them. It keeps nothing: an item
- * is ticked off by the record that does it, so the next leader goes on with just the rest.
+ * Processes running batches on its own thread, so other background tasks are not blocked. It is stateless: an item is
+ * marked as done in the record that executes it, so a new leader continues with the remaining items.
  */
 final class BatchWork implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BatchWork.class);
     private static final String NOT_DUE = "operation.batch-state";
-    /** Items of one batch, before the next one has its turn. */
+    /** Items processed from one batch before switching to the next. */
     private static final int TURN = 25;
 
     private final Transactions transactions;
@@ -55,7 +55,7 @@ final class BatchWork implements Runnable {
         this.clock = clock;
     }
 
-    /** A round: one short question if there is nothing to do. */
+    /** Runs as a background task; costs one short query when idle. */
     @Override
     public void run() {
         if (!working.get() && !running().isEmpty()) {
@@ -63,7 +63,7 @@ final class BatchWork implements Runnable {
         }
     }
 
-    /** Returns at once. */
+    /** Starts processing in the background and returns immediately. */
     void begin() {
         if (working.compareAndSet(false, true)) {
             Thread.ofPlatform().daemon().name("batches").start(this::work);
@@ -74,7 +74,7 @@ final class BatchWork implements Runnable {
         return transactions.run(connection -> new BatchTable(connection).running());
     }
 
-    /** Ends when this node cannot write any more; a later round begins anew. */
+    /** Stops if this node can no longer write; a later background run restarts it. */
     private void work() {
         try {
             boolean any = true;
@@ -88,7 +88,7 @@ final class BatchWork implements Runnable {
         }
     }
 
-    /** @return whether an item was ticked off */
+    /** @return whether any item was processed */
     private boolean turn(Kept kept) {
         List<Placed> items = transactions.run(
                 connection -> new BatchTable(connection).waiting(kept.batch().id(), TURN));
@@ -141,8 +141,8 @@ final class BatchWork implements Runnable {
             Transition told = new Transition("batch-item-failed", clock.instant())
                     .with("act", act.name())
                     .with("code", code);
-            // Nothing is added to a case that has ended: its witnesses may have certified it. Nor by an auditor,
-            // whom they do not take for an operator.
+            // Do not attach the transition to an ended case, which witnesses may have certified. Nor for a deviation
+            // batch: witnesses do not accept an auditor as an operator.
             new CaseTable(connection)
                     .byNumber(item.caseNumber())
                     .filter(file -> file.endedAt().isEmpty() && !act.records())

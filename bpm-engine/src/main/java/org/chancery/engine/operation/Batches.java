@@ -23,7 +23,7 @@ import org.chancery.engine.Operations.Steering;
 import org.chancery.engine.gate.Transition;
 import org.chancery.engine.model.DeployedFiles;
 
-/** Finds what a request reaches in one shard, keeps it as a batch, and steers that. */
+/** Finds the items that a request affects in one shard, and creates and controls its batch. */
 record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource clock) {
 
     DryRun dryRun(Connection connection, Request request) {
@@ -66,7 +66,9 @@ record Batches(String shard, OpenCases cases, DeployedFiles files, InstantSource
         }
     }
 
-    /** Each item is judged when its turn comes, so a list that no dry run gave can do no more than single acts can. */
+    /**
+     * Creates the batch. Each item is validated when it runs, so a forged list can do no more than individual commands.
+     */
     void order(Connection connection, Order order, String id, DryRun shown) {
         BatchTable table = new BatchTable(connection);
         if (table.byId(id).isPresent()) {

@@ -11,14 +11,14 @@ import org.chancery.engine.Operations.Service;
 import org.chancery.engine.Operations.Version;
 import org.chancery.engine.casefile.Sql;
 
-/** Which cases run under which version, with their own process or with one that they have called. */
+/** Finds the cases that run on each process version, as root or called process. */
 record CaseCounts(Connection connection) {
 
     private static final String RUNNING =
             " from CH_CASE c join ACT_RU_EXECUTION e on e.ROOT_PROC_INST_ID_ = c.ROOT_ID_ and e.ID_ = e.PROC_INST_ID_";
     private static final int SUSPENDED = 2;
 
-    /** Every process, by key. */
+    /** Returns all processes with their case counts, ordered by key. */
     List<Service> services() {
         Map<String, long[]> counts = new TreeMap<>();
         Sql.ask(
@@ -39,7 +39,7 @@ record CaseCounts(Connection connection) {
                 .toList();
     }
 
-    /** Numbers of the cases that a request about a version reaches, oldest first. */
+    /** Returns the numbers of the cases that a request for a version affects, oldest first. */
     List<String> reachedBy(Request request) {
         String state = request.act() == Act.MIGRATE
                 ? ""

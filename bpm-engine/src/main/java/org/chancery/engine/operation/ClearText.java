@@ -4,14 +4,14 @@ import java.sql.Connection;
 import java.util.List;
 import org.chancery.engine.casefile.CaseFile;
 
-/** Judges whether a text names nobody, as far as a program can. */
+/** Checks, on a best-effort basis, that a text identifies no person. */
 @FunctionalInterface
 public interface ClearText {
 
     /**
-     * @param cases of which it must tell nothing personal; there may be none
-     * @return the text as it is kept
-     * @throws org.chancery.engine.EngineException.InvalidInput if it is unfit
+     * @param cases the cases whose personal data must not appear; may be empty
+     * @return the text to store
+     * @throws org.chancery.engine.EngineException.InvalidInput if the text is rejected
      */
     String of(Connection connection, List<CaseFile> cases, String entered);
 }

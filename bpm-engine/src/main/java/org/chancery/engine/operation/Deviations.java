@@ -14,16 +14,16 @@ import org.chancery.engine.Seals;
 import org.chancery.engine.Seals.Remark;
 
 /**
- * Records the deviations that one migration has left, case by case through {@link Seals}: its rules hold for each, and
- * witnesses read the same records as if two persons had gone through them all. Whatever else was found in a case stays
- * open. The ground that is recorded is the name of the order's.
+ * Records the deviations caused by one migration, case by case through {@link Seals}. The usual rules apply, and
+ * witnesses see the same records as if two people had handled each case. Other findings stay open. The recorded reason
+ * is the name of the operation's reason.
  */
 public record Deviations(Seals seals, Cases cases) {
 
-    /** What the judge calls it. */
+    /** The conformance checker's finding code. */
     private static final String MIGRATED = "migrated";
 
-    /** Tells once what each item would be refused for. */
+    /** Fails early for reasons that would reject every item. */
     static void requireSecondPerson(Connection connection, Order order, String migration) {
         BatchTable table = new BatchTable(connection);
         String person = order.actor().personId();
@@ -61,7 +61,7 @@ public record Deviations(Seals seals, Cases cases) {
         }
     }
 
-    /** One for each process of the case that went over in that batch; never none. */
+    /** Returns one deviation per process of the case that the batch migrated; never empty. */
     private List<Remark> open(Order order, String migration, String number) {
         Set<Long> leaves = cases.trail(order.actor(), number).stream()
                 .filter(step -> step.transition().equals(Migration.TOLD))

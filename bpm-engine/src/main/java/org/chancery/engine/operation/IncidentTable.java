@@ -15,7 +15,7 @@ import org.chancery.engine.Operations.Source;
 import org.chancery.engine.RecordId;
 import org.chancery.engine.casefile.Sql;
 
-/** The engine's incidents, without their echoes in calling processes. */
+/** Queries the engine's root cause incidents, ignoring the copies propagated to calling processes. */
 record IncidentTable(Connection connection) {
 
     private static final String ELEMENT = "coalesce(i.FAILED_ACTIVITY_ID_, i.ACTIVITY_ID_, '')";
@@ -23,10 +23,10 @@ record IncidentTable(Connection connection) {
     private static final String FROM = " from ACT_RU_INCIDENT i join ACT_RE_PROCDEF d on d.ID_ = i.PROC_DEF_ID_";
     private static final String ORIGINAL = " where i.ID_ = i.ROOT_CAUSE_INCIDENT_ID_";
 
-    /** An incident with its cause's id and its case's root process instance, which is empty before one has begun. */
+    /** An incident with its cause id and root process instance id, which is empty if no instance has started. */
     record Stuck(Incident incident, String cause, String root) {}
 
-    /** In no order, and without their notes. */
+    /** Returns the causes, unordered and without notes. */
     List<Cause> causes() {
         return Sql.ask(
                 connection,
@@ -51,7 +51,7 @@ record IncidentTable(Connection connection) {
         return causes().stream().filter(cause -> cause.id().equals(id)).findFirst();
     }
 
-    /** Oldest first. */
+    /** Returns the incidents of a cause, oldest first. */
     List<Incident> of(Cause cause, int limit) {
         return ask(
                         "d.KEY_ = ? and " + ELEMENT + " = ? and " + FAILURE + " = ?"
@@ -95,7 +95,7 @@ record IncidentTable(Connection connection) {
                 values);
     }
 
-    /** From the row's first four columns: the same on every node and in every shard. */
+    /** Derives the cause id from the first four columns, so it is the same on every node and shard. */
     private static String cause(ResultSet row) throws SQLException {
         String all = String.join("\n", row.getString(1), row.getString(2), row.getString(3), row.getString(4));
         return RecordId.text(UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8)));

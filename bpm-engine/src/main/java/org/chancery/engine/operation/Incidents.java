@@ -12,7 +12,7 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.engine.operation.IncidentTable.Stuck;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** What is done about incidents. */
+/** Inspects and retries incidents. */
 record Incidents(ProcessEngine engine, InstantSource clock) {
 
     private static final int TRACE_LINES = 40;
@@ -30,7 +30,7 @@ record Incidents(ProcessEngine engine, InstantSource clock) {
                         .collect(Collectors.joining("\n")));
     }
 
-    /** One attempt: if the fault is not mended, the operator learns of it at once. */
+    /** Grants a single retry, so the operator sees immediately if the problem is not fixed. */
     void retry(Connection connection, Order order, String id) {
         Stuck stuck = new IncidentTable(connection)
                 .byId(id)

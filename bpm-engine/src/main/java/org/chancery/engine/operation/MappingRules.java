@@ -11,8 +11,8 @@ import org.chancery.engine.model.DrawnProcess;
 import org.chancery.engine.model.Outline.Step;
 
 /**
- * Which element of a newer version may take the place of which. What keeps its id stays what it is; only what is gone is
- * mapped by hand, and only to what is new.
+ * Determines which elements may be mapped to which in a migration. An element that keeps its id maps to itself. Only
+ * removed elements can be mapped manually, and only to new ones.
  */
 final class MappingRules {
 
@@ -22,8 +22,8 @@ final class MappingRules {
     private final Map<String, String> mapped = new TreeMap<>();
 
     /**
-     * @param alike what maps to itself
-     * @throws NotPermitted if something is renamed that is not to be mapped so
+     * @param alike the elements that map to themselves
+     * @throws NotPermitted if a manual mapping is not allowed
      */
     MappingRules(DrawnProcess from, DrawnProcess to, Map<String, String> alike, Map<String, String> renamed) {
         this.from = from;
@@ -43,7 +43,7 @@ final class MappingRules {
         }
     }
 
-    /** By the element of the old version. */
+    /** Returns the target for each element of the old version. */
     Map<String, String> mapped() {
         return mapped;
     }
@@ -67,7 +67,7 @@ final class MappingRules {
                 .toList();
     }
 
-    /** An open task keeps its department, and what the case still owes it owes in the new version, if that has it. */
+    /** An open task must keep its department, and pending mandatory steps that still exist must stay reachable. */
     Optional<String> obstacle(String element) {
         String target = mapped.get(element);
         if (target == null) {
@@ -77,7 +77,7 @@ final class MappingRules {
             return Optional.of("operation.other-department");
         }
         if (target.equals(element)) {
-            return Optional.empty(); // the order of steps is the analyst's
+            return Optional.empty(); // the analyst may reorder steps
         }
         Set<String> still = ways(to).forward(List.of(target));
         boolean passes = ways(from).owed(List.of(element)).stream()

@@ -31,13 +31,12 @@ import org.operaton.bpm.engine.migration.MigrationPlanValidationException;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 
 /**
- * Takes cases from one version of a process to a newer one: of their service, or of one that they have called.
- * {@link MappingRules} say what becomes what. Timers keep their times.
- * To be used within a transaction.
+ * Migrates cases to a newer version of their root process or of a called process, according to {@link MappingRules}.
+ * Timers keep their due dates. Requires a transaction.
  */
 final class Migration {
 
-    /** The transition that tells of it. */
+    /** The type of the transition that records a migration. */
     static final String TOLD = "version-changed";
 
     private final OpenCases cases;
@@ -49,9 +48,9 @@ final class Migration {
     private final MappingRules rules;
     private final Map<String, String> mapped;
 
-    /** @throws NotPermitted if the target is not newer, or the request maps what is not to be mapped so */
+    /** @throws NotPermitted if the target version is not newer or a mapping is not allowed */
     Migration(Connection connection, OpenCases cases, DeployedFiles files, Request request) {
-        if (request.to() <= request.from()) { // an older version may lack a duty
+        if (request.to() <= request.from()) { // an older version may lack a mandatory step
             throw new NotPermitted("operation.not-newer", Map.of());
         }
         this.cases = cases;
@@ -63,7 +62,7 @@ final class Migration {
         Map<String, String> alike = new TreeMap<>();
         runtime.createMigrationPlan(from, to)
                 .mapEqualActivities()
-                .updateEventTriggers() // or conditions are left out; only the ids are taken from it
+                .updateEventTriggers() // needed to include conditional events; only the ids are used
                 .build()
                 .getInstructions()
                 .forEach(one -> alike.put(one.getSourceActivityId(), one.getTargetActivityId()));
@@ -88,14 +87,14 @@ final class Migration {
                 .findFirst();
     }
 
-    /** Each element at which cases stand, by id. */
+    /** Returns the mapping of each element with active cases, ordered by id. */
     List<Mapping> mappings(Connection connection) {
         return standing(connection, from).entrySet().stream()
                 .map(one -> rules.mapping(one.getKey(), one.getValue()))
                 .toList();
     }
 
-    /** How many cases stand at which element, by id. */
+    /** Returns the number of cases at each element, by id. */
     static Map<String, Long> standing(Connection connection, String definition) {
         Map<String, Long> standing = new TreeMap<>();
         Sql.ask(
@@ -110,7 +109,7 @@ final class Migration {
         return standing;
     }
 
-    /** @throws NotPermitted if one of these elements blocks it, or the engine does not take the plan */
+    /** @throws NotPermitted if one of the elements blocks the migration, or the engine rejects the plan */
     MigrationPlan plan(List<String> standing) {
         standing.forEach(element -> rules.obstacle(element).ifPresent(code -> {
             throw new NotPermitted(code, Map.of("element", element));
@@ -136,13 +135,13 @@ final class Migration {
         }
     }
 
-    /** Who did a step is known by its id: under another one, four eyes would no longer bar them. */
+    /** Performers are tracked by step id, so renaming a completed step would defeat the four-eyes check. */
     private void requireKnownHands(String process, List<String> tokens) {
         Map<String, Step> before = files.outline(from).steps();
         Set<String> ahead =
                 Moves.ways(files, to).forward(tokens.stream().map(mapped::get).toList());
         Collection<Step> after = files.outline(to).steps().values();
-        boolean calls = after.stream().anyMatch(step -> step.kind() == Kind.CALL); // what it calls may name any task
+        boolean calls = after.stream().anyMatch(step -> step.kind() == Kind.CALL); // a called process may reference any task
         boolean newBehind = after.stream()
                 .filter(step -> files.outline(to).apart().contains(step.id()) || calls && step.kind() == Kind.TASK)
                 .anyMatch(step -> !before.containsKey(step.id()) && !ahead.contains(step.id()));
@@ -155,7 +154,7 @@ final class Migration {
                 });
     }
 
-    /** One case: all its processes of the old version, and its file with its own. */
+    /** Migrates all of a case's processes on the old version, and updates the case row if the root is among them. */
     void carry(Connection connection, Order order, String number) {
         CaseFile file = cases.take(connection, order, number);
         List<String> processes = cases.processes(file)

@@ -9,16 +9,16 @@ import org.chancery.engine.model.Outline.Kind;
 import org.chancery.engine.model.Outline.Step;
 
 /**
- * An operator may have a case do again what it did, and leave out work that is broken. What a person, a rule or a clock
- * has to say stays theirs: so no move goes round a duty, and four eyes are asked for by the tasks as always.
+ * Validates manual modifications of a case. An operator may repeat steps and skip broken automated tasks, but may not
+ * skip user tasks, decisions or timers. The tasks still enforce the four-eyes principle.
  *
- * @param tokens where the case stands, one for each token
- * @param visited elements that it has entered
- * @param completed those that it has completed
+ * @param tokens the current element of each token
+ * @param visited the elements that the case has entered
+ * @param completed the elements that it has completed
  */
 record MoveRules(Ways ways, List<String> tokens, Set<String> visited, Set<String> completed) {
 
-    /** Where the case went from its start, or would have gone. */
+    /** Returns the successors of the start event that the case used. */
     List<String> first() {
         return ways.steps().stream()
                 .filter(step -> step.kind() == Kind.START && visited.contains(step.id()))
@@ -27,7 +27,7 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited, Set<String
                 .toList();
     }
 
-    /** Elements before which some move may put a token, in file order. */
+    /** Returns the elements before which a token may be started, in file order. */
     List<String> targets() {
         return ways.steps().stream()
                 .map(Step::id)
@@ -36,7 +36,7 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited, Set<String
                 .toList();
     }
 
-    /** @throws NotPermitted with the {@code element} that stands in the way */
+    /** @throws NotPermitted with the {@code element} that prevents the modification */
     void check(List<String> cancel, List<String> begin) {
         List<String> gone = tokens.stream().filter(cancel::contains).toList();
         List<String> staying =
@@ -55,7 +55,7 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited, Set<String
         Set<String> anew = ways.forward(begin);
         refuse("operation.doubles", staying.stream().filter(id -> anew.contains(id) && !ways.isJoin(id)));
         refuse("operation.doubles", begin.stream().filter(id -> !ways.isJoin(id) && leading(begin, id) > 1));
-        // A join counts tokens, not branches: one more would stand in for a branch that is not done.
+        // A join counts tokens, not branches, so an extra token would replace an unfinished branch.
         refuse(
                 "operation.doubles",
                 anew.stream()
@@ -67,7 +67,10 @@ record MoveRules(Ways ways, List<String> tokens, Set<String> visited, Set<String
                         .filter(join -> ways.isJoin(join) && leading(gone, join) > 0 && !anew.contains(join)));
     }
 
-    /** Work that has carried out a person's decision, and would be done again: a licence is issued, a sum is paid. */
+    /**
+     * Returns the automated tasks that executed a human decision and would run again, such as issuing a licence or
+     * paying.
+     */
     private Stream<String> carriedOut(List<String> begin) {
         Set<String> ahead = ways.forward(tokens);
         Set<String> decided = ways.forward(

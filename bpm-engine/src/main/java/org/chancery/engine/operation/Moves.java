@@ -14,7 +14,10 @@ import org.chancery.engine.model.Outline;
 import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.runtime.ProcessInstanceModificationBuilder;
 
-/** Moves the tokens of a case, as far as the {@link MoveRules} allow. The gate tells what was ordered; here is why. */
+/**
+ * Moves the tokens of a case within the {@link MoveRules}. The gate records the instructions; this class adds the
+ * reason.
+ */
 record Moves(OpenCases cases, DeployedFiles files) {
 
     static Ways ways(DeployedFiles files, String definitionId) {

@@ -27,16 +27,16 @@ import org.chancery.engine.papers.JointKey;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The table {@code CH_CAUSE_NOTE}. A note is sealed under the keys of its author and of everybody in the oldest
- * cases of its cause, so it goes with any of them. A cause may have more cases than a key can have persons: therefore a
- * note that quotes any of its cases is refused as well.
+ * Stores notes on incident causes in {@code CH_CAUSE_NOTE}. A note is encrypted with the keys of its author and of all
+ * data subjects in the cause's oldest cases, so erasing any of them erases the note. A cause may have too many cases
+ * for one joint key, so a note that quotes personal data from any of them is also rejected.
  */
 record Notes(Transactions transactions, PersonKeys keys, ClearText clear, InstantSource clock) {
 
-    /** Twice as many as a screen lists. */
+    /** Twice the number of cases that the view lists. */
     private static final int SEALING_CASES = 100;
 
-    /** Not within a transaction: a new key waits for its own quorum. */
+    /** Must not be called inside a transaction, because creating a key waits for its own quorum. */
     void keep(Order order, String id, String text) {
         CaseKeys held = new CaseKeys(keys);
         held.refuseErased(order.actor().personId());
@@ -81,7 +81,7 @@ record Notes(Transactions transactions, PersonKeys keys, ClearText clear, Instan
         try {
             return JointKey.open(keys, place(cause), ciphertext).map(text -> new String(text, StandardCharsets.UTF_8));
         } catch (EngineException unreadable) {
-            // the keys have no quorum, or the row was altered, which the audit names: what is stuck is shown anyway
+            // the key store has no quorum, or the row was altered (the audit reports that); still show the incident
             return Optional.empty();
         }
     }
@@ -95,7 +95,7 @@ record Notes(Transactions transactions, PersonKeys keys, ClearText clear, Instan
         return persons.stream().filter(person -> !keys.erased(person)).toList();
     }
 
-    /** In one wording for all that is wrong with it: the refusal must not tell an operator who is in a case. */
+    /** Uses the same error for every problem, so that it does not reveal who is involved in a case. */
     private String fit(Connection connection, Cause cause, String text) {
         try {
             return clear.of(connection, cases(connection, cause, Integer.MAX_VALUE), text);

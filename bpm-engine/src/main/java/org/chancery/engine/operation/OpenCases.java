@@ -22,17 +22,17 @@ import org.operaton.bpm.engine.runtime.ActivityInstance;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.runtime.TransitionInstance;
 
-/** Running cases: where they stand, and whether they are halted. To be asked within a transaction. */
+/** Inspects, locks and suspends running cases. Requires a transaction. */
 record OpenCases(ProcessEngine engine) {
 
-    /** What the engine calls the frame around an activity of several instances, behind its id. */
+    /** The engine's id suffix for the scope around a multi-instance activity. */
     static final String FRAME = "#multiInstanceBody";
 
     CaseFile find(Connection connection, String number) {
         return new CaseTable(connection).byNumber(number).orElseThrow(() -> new NotFound("case", number));
     }
 
-    /** A case that this person may change. Of two who take it at once, one loses and looks again. */
+    /** Checks that the actor may change the case and locks it optimistically. The loser of a conflict retries. */
     CaseFile take(Connection connection, Order order, String number) {
         CaseFile file = find(connection, number);
         if (file.applicant().equals(order.actor().personId())) {
@@ -43,7 +43,7 @@ record OpenCases(ProcessEngine engine) {
             throw new AlreadyDone("operation.ended", Map.of());
         }
         root.forceUpdate();
-        // read again: what was read before the root may be older than the revision on which this act rests
+        // reread, because the first read may be older than the locked revision
         return find(connection, number);
     }
 
@@ -70,7 +70,7 @@ record OpenCases(ProcessEngine engine) {
                 new CaseTransitions(connection, file.rootId()).of(suspended ? "case-suspended" : "case-resumed"));
     }
 
-    /** Its own, and those that it has called and that still run. */
+    /** Returns the root process instance and the called instances that are still running. */
     Stream<ProcessInstance> processes(CaseFile file) {
         return engine
                 .getRuntimeService()
@@ -80,7 +80,7 @@ record OpenCases(ProcessEngine engine) {
                 .stream();
     }
 
-    /** Elements of this process instance, one for each token, sorted. */
+    /** Returns the element of each token in the process instance, sorted. */
     List<String> tokens(String process) {
         ActivityInstance tree = engine.getRuntimeService().getActivityInstance(process);
         return tree == null
@@ -88,7 +88,7 @@ record OpenCases(ProcessEngine engine) {
                 : tokens(tree).map(OpenCases::drawn).sorted().toList();
     }
 
-    /** As the engine names them. */
+    /** Returns the engine's activity id for each token. */
     static Stream<String> tokens(ActivityInstance visit) {
         List<String> inside = Stream.concat(
                         Stream.of(visit.getChildTransitionInstances()).map(TransitionInstance::getActivityId),
@@ -102,12 +102,12 @@ record OpenCases(ProcessEngine engine) {
         return element.replace(FRAME, "");
     }
 
-    /** Elements that it has entered. */
+    /** Returns the elements that the instance has entered. */
     Set<String> visited(String process) {
         return visits(process).map(visit -> drawn(visit.getActivityId())).collect(Collectors.toSet());
     }
 
-    /** Elements that it has completed at least once. */
+    /** Returns the elements that the instance has completed at least once. */
     Set<String> completed(String process) {
         return visits(process)
                 .filter(visit -> visit.getEndTime() != null && !visit.isCanceled())
@@ -115,7 +115,7 @@ record OpenCases(ProcessEngine engine) {
                 .collect(Collectors.toSet());
     }
 
-    /** The tasks that persons have completed in any of its processes, each under the version that it had then. */
+    /** Returns the completed user tasks in all of the case's processes, each with its version at that time. */
     List<HistoricTaskInstance> completedTasks(CaseFile file) {
         return engine.getHistoryService()
                 .createHistoricTaskInstanceQuery()

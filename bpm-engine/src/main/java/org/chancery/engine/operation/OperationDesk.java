@@ -19,14 +19,14 @@ import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** The face of operations in one shard: each call checks its actor's role, and is one transaction. */
+/** Administers the processes of one shard. Each call checks the actor's role and runs in one transaction. */
 public final class OperationDesk implements Operations {
 
-    /** The order of {@link #causes}. */
+    /** The sort order of {@link #causes}. */
     public static final Comparator<Cause> MOST_FIRST =
             Comparator.comparingLong(Cause::count).reversed().thenComparing(Cause::id);
 
-    /** As many as {@link #batches} lists. */
+    /** Maximum number of results of {@link #batches}. */
     public static final int BATCHES = 100;
 
     private final EngineConfig config;
@@ -61,7 +61,7 @@ public final class OperationDesk implements Operations {
         this.work = new BatchWork(transactions, incidents, cases, deviations, files, config.clock());
     }
 
-    /** Takes up batches that wait; for whoever leads. */
+    /** Returns the leader's background task that resumes pending batches. */
     public Runnable round() {
         return work;
     }

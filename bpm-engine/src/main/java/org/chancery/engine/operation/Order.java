@@ -17,25 +17,27 @@ import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.identity.Acting;
 
 /**
- * Who orders an act, in which role and why.
+ * The actor, role and reason of an administrative operation.
  *
- * @param batch of which the act is an item
+ * @param batch the batch that the operation belongs to, if any
  */
 record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Optional<Mandate> mandate) {
 
-    /** The enactment whose {@link TransitionalRule} an order carries out, and the ids of its two persons. */
+    /** The release whose {@link TransitionalRule} is being applied, with the ids of its proposer and approver. */
     record Mandate(String enactment, String proposer, String approver) {}
 
     static Order of(Actor actor, Ground ground) {
         return new Order(actor, role(actor), ground, Optional.empty(), Optional.empty());
     }
 
-    /** Of a batch that does this. */
+    /** Creates the context for a batch with this action. */
     static Order of(Actor actor, Ground ground, Act act) {
         return new Order(actor, role(actor, act), ground, Optional.empty(), Optional.empty());
     }
 
-    /** @throws NotPermitted unless this person may order a batch that does this; as to seals, an auditor first */
+    /**
+     * @throws NotPermitted unless the actor may start such a batch; for deviations, the auditor role takes precedence
+     */
     static Role role(Actor actor, Act act) {
         return act.records()
                 ? Stream.of(Role.AUDITOR, Role.ADMINISTRATOR)
@@ -45,7 +47,7 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Opti
                 : role(actor);
     }
 
-    /** @throws NotPermitted unless this person keeps processes running */
+    /** @throws NotPermitted unless the actor is an administrator or process operator */
     static Role role(Actor actor) {
         return Stream.of(Role.ADMINISTRATOR, Role.PROCESS_OPERATOR)
                 .filter(actor::is)
@@ -53,7 +55,7 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Opti
                 .orElseThrow(() -> new NotPermitted("operation.role", Map.of()));
     }
 
-    /** One transaction in this person's name; again on what it finds then, if it loses a race. */
+    /** Runs one transaction as this actor, retrying it after a concurrency conflict. */
     void carryOut(Transactions transactions, Consumer<Connection> act) {
         Acting.as(
                 actor,
@@ -63,7 +65,7 @@ record Order(Actor actor, Role role, Ground ground, Optional<String> batch, Opti
                 }));
     }
 
-    /** Adds the act to the running transaction's record. */
+    /** Adds the transition, with role and reason, to the current transaction's record. */
     void tell(Connection connection, Transition act) {
         mandate.ifPresent(by -> act.with("enactment", by.enactment())
                 .naming("proposer", by.proposer())

@@ -12,17 +12,17 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.engine.shard.OwnShard;
 
 /**
- * Services that take no applications; the main shard says it for all. Operaton's own suspension of a definition would be
- * lifted by the next deployment, and would halt each job that running cases make from then on.
+ * Tracks the services that accept no applications; the main shard is authoritative. Operaton's definition suspension is
+ * not used: the next deployment would lift it, and it would suspend new jobs of running cases.
  */
 public final class ServiceStops {
 
     private ServiceStops() {}
 
     /**
-     * Before the transaction that files an application.
+     * Must be called before the transaction that submits an application.
      *
-     * @throws NotPermitted if the service takes none
+     * @throws NotPermitted if the service is suspended
      */
     public static void requireOpen(OwnShard shard, Transactions transactions, String service) {
         boolean stopped = shard.isMain()

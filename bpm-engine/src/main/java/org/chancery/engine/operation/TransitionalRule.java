@@ -23,20 +23,20 @@ import org.chancery.engine.model.Outline.Kind;
 import org.chancery.engine.model.Outline.Step;
 
 /**
- * A migration that two persons have ordered with an enactment (ADR 0046). It runs as any batch does, in the name of the
- * one who approved it, and each of its records names both. To be used within a transaction.
+ * A migration that two people approved as part of a release (ADR 0046). It runs as a normal batch on behalf of the
+ * approver, and each record identifies both people. Requires a transaction.
  *
- * @param enactment its id
- * @param proposer person id
+ * @param enactment the release id
+ * @param proposer the proposer's person id
  */
 public record TransitionalRule(String enactment, String proposer, Actor approver, Request migration) {
 
     private static final Set<Kind> WAITING = Set.of(Kind.TASK, Kind.CALL, Kind.TIMER);
 
     /**
-     * What a migration would do, told before the new version is deployed. Each case is judged again when its turn comes.
+     * Previews a migration before the new version is deployed. Each case is validated again when it is migrated.
      *
-     * @param standing how many cases stand at which element
+     * @param standing the number of cases at each element
      */
     public static List<Mapping> mappings(
             DrawnProcess from, DrawnProcess to, Map<String, String> renamed, Map<String, Long> standing) {
@@ -54,7 +54,7 @@ public record TransitionalRule(String enactment, String proposer, Actor approver
                 .toList();
     }
 
-    /** As the engine has it: the same kind of element, within the same. */
+    /** Mirrors the engine's rule: the same element type in an equivalent parent scope. */
     private static boolean isAlike(String id, Map<String, Step> before, Map<String, Step> after) {
         Step old = before.get(id);
         Step now = after.get(id);
@@ -67,23 +67,23 @@ public record TransitionalRule(String enactment, String proposer, Actor approver
                         || isAlike(old.parent(), before, after));
     }
 
-    /** How many cases of one shard stand at which element of a version. */
+    /** Returns the number of this shard's cases at each element of a version. */
     public static Map<String, Long> standing(Connection connection, Edition.Deployed version) {
         return Migration.definition(connection, version.service(), version.version())
                 .map(definition -> Migration.standing(connection, definition))
                 .orElse(Map.of());
     }
 
-    /** One shard's parts of an enactment's batches. */
+    /** Returns this shard's parts of a release's batches. */
     public static List<Batch> batches(Connection connection, String enactment) {
         return new BatchTable(connection)
                 .under(enactment).stream().map(BatchTable.Kept::batch).toList();
     }
 
     /**
-     * Orders one batch of the cases that none of its batches has yet. What blocks one case keeps no other back.
+     * Creates a batch of cases that no earlier batch contains. A blocked case does not affect the others.
      *
-     * @return false if there are none
+     * @return {@code false} if there are none
      */
     public boolean orderNext(Connection connection, String shard, Instant now) {
         BatchTable table = new BatchTable(connection);
@@ -100,7 +100,7 @@ public record TransitionalRule(String enactment, String proposer, Actor approver
         if (items.isEmpty()) {
             return false;
         }
-        // the same in each shard, so that their parts are shown as one
+        // deterministic, so that the parts in all shards appear as one batch
         String id = UUID.nameUUIDFromBytes((enactment + " " + before.size()).getBytes(StandardCharsets.UTF_8))
                 .toString();
         Role role = approver.is(Role.ADMINISTRATOR) ? Role.ADMINISTRATOR : Role.ANALYST;

@@ -27,10 +27,10 @@ import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
 import org.operaton.bpm.engine.history.HistoricTaskInstance;
 
-/** Corrects variables of a case's own process: only what a form took in, and through the checks of that form. */
+/** Corrects variables of a case's root process. Only form input can be edited, and the form's validation applies. */
 record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
 
-    /** By name. */
+    /** Returns the variables, ordered by name. */
     List<Variable> of(CaseFile file) {
         Set<String> seen = seen(file);
         return new TreeMap<>(values(file))
@@ -57,7 +57,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         if (!text(variable.getValue()).equals(before)) {
             throw new AlreadyDone("operation.value-changed", Map.of());
         }
-        InterventionGuard.ask(OpenCases.root(file)); // who corrects a value has a hand in the case
+        InterventionGuard.ask(OpenCases.root(file)); // editing a value counts as involvement in the case
         FormField field = entry(file, name).orElseThrow();
         Object value = entered(field, after);
         if (text(value).equals(before)) {
@@ -87,7 +87,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
         if (fields(file, name).anyMatch(FormField::personal)) {
             return Optional.of(Lock.PERSONAL);
         }
-        // What no form takes in is the office's own word: a licence's number, a deadline, that one was missed.
+        // Variables without a form field are set by the office: a licence number, a deadline, a missed deadline.
         Optional<FormField.Kind> kind = entry(file, name).map(FormField::kind);
         if (kind.isEmpty() || seen.contains(name) || isOfficials(file, name)) {
             return Optional.of(Lock.DECIDED);
@@ -99,7 +99,10 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .map(list -> Lock.UNTYPED);
     }
 
-    /** What an official has approved must be what they saw: also in a called process, or before a migration. */
+    /**
+     * Returns the fields that staff saw in completed tasks, including called processes and earlier versions. They must
+     * not change.
+     */
     private Set<String> seen(CaseFile file) {
         Set<String> seen = new HashSet<>();
         for (HistoricTaskInstance task : cases.completedTasks(file)) {
@@ -135,7 +138,7 @@ record Variables(OpenCases cases, DeployedFiles files, FormInput input) {
                 .filter(field -> field.key().equals(name));
     }
 
-    /** Null if it is emptied, as the engine keeps a field that was left out. */
+    /** Returns {@code null} for an empty value, which is how the engine stores an omitted field. */
     private Object entered(FormField field, String text) {
         Object raw = switch (field.kind()) {
             case BOOLEAN -> truth(text);

@@ -14,7 +14,7 @@ import org.chancery.engine.model.Outline.Kind;
 import org.chancery.engine.model.Outline.Step;
 import org.chancery.engine.model.ProcessFile.Flow;
 
-/** Where a token can get to in a process. A way is <i>forward</i> if it takes no flow that closes a loop. */
+/** Computes where a token can go in a process. A path is <i>forward</i> if it uses no flow that closes a loop. */
 final class Ways {
 
     private final Map<String, Step> steps;
@@ -52,12 +52,12 @@ final class Ways {
         return steps.containsKey(id) && List.of(kinds).contains(steps.get(id).kind());
     }
 
-    /** Whether it waits for several branches. */
+    /** Returns whether the element synchronises several branches. */
     boolean isJoin(String id) {
         return is(id, Kind.PARALLEL) && before(id).size() > 1;
     }
 
-    /** From where sequence flows lead to it. */
+    /** Returns the sources of the element's incoming flows. */
     List<String> before(String id) {
         return flows.stream()
                 .filter(flow -> flow.target().equals(id))
@@ -65,7 +65,7 @@ final class Ways {
                 .toList();
     }
 
-    /** Where its sequence flows lead. */
+    /** Returns the targets of the element's outgoing flows. */
     List<String> after(String id) {
         return flows.stream()
                 .filter(flow -> flow.source().equals(id))
@@ -73,24 +73,24 @@ final class Ways {
                 .toList();
     }
 
-    /** Tasks, called processes and timers that these tokens have before them, unless an event interrupts. */
+    /** Returns the user tasks, call activities and timers ahead of these tokens, ignoring boundary events. */
     Set<String> owed(Collection<String> tokens) {
         Set<String> owed = reach(tokens, at -> forward(at, plain(at)));
         owed.removeIf(id -> !is(id, Kind.TASK, Kind.CALL, Kind.TIMER));
         return owed;
     }
 
-    /** These elements, and all that lies forward of them. */
+    /** Returns these elements and all elements on forward paths from them. */
     Set<String> forward(Collection<String> from) {
         return reach(from, at -> forward(at, any(at)));
     }
 
-    /** These elements, and all that a token can get to from them. */
+    /** Returns these elements and all elements reachable from them. */
     Set<String> ever(Collection<String> from) {
         return reach(from, this::any);
     }
 
-    /** Where this token gets by leaving out work, and nothing that somebody or something decides. */
+    /** Returns the elements that the token can reach by skipping automated tasks, but no decisions. */
     Set<String> byLeavingOutWork(String token) {
         return reach(
                 List.of(token),
@@ -121,7 +121,7 @@ final class Ways {
                 : leaving(step);
     }
 
-    /** What has no flow of its own ends its subprocess, and goes on behind that. */
+    /** A step without outgoing flows ends its subprocess, and the token continues after it. */
     private Stream<String> leaving(Step step) {
         List<String> next = after(step.id());
         return next.isEmpty() && steps.containsKey(step.parent()) ? leaving(steps.get(step.parent())) : next.stream();
@@ -133,7 +133,7 @@ final class Ways {
                 .map(Step::id);
     }
 
-    /** The nearest first. */
+    /** Traverses breadth-first. */
     private static Set<String> reach(Collection<String> from, Function<String, Stream<String>> next) {
         Set<String> reached = new LinkedHashSet<>(from);
         Deque<String> open = new ArrayDeque<>(reached);

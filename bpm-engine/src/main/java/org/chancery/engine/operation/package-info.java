@@ -1,2 +1,2 @@
-/** Mending running cases: incidents, variables, tokens, versions. */
+/** Administration of running cases: incidents, variables, modification and migration. */
 package org.chancery.engine.operation;

@@ -6,7 +6,7 @@ import org.chancery.engine.Duties.Department;
 import org.chancery.engine.Duties.Position;
 import org.chancery.engine.casefile.Sql;
 
-/** The tables {@code CH_DEPARTMENT} and {@code CH_POSITION}, on the connection of the running transaction. */
+/** Accesses {@code CH_DEPARTMENT} and {@code CH_POSITION} in the current transaction. */
 public record ChartTables(Connection connection) {
 
     public List<Department> departments() {

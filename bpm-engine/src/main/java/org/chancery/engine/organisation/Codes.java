@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Several codes in one column. */
+/** Stores a set of codes in one comma-separated column. */
 final class Codes {
 
     private Codes() {}
@@ -13,7 +13,7 @@ final class Codes {
         return String.join(",", new TreeSet<>(codes));
     }
 
-    /** @param column null where a join found no row */
+    /** @param column {@code null} if an outer join found no row */
     static Set<String> parted(String column) {
         return column == null || column.isEmpty() ? Set.of() : Set.of(column.split(","));
     }

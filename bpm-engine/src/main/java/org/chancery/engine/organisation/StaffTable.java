@@ -14,14 +14,14 @@ import org.chancery.engine.Duties.Member;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.engine.identity.Duty;
 
-/** The table {@code CH_STAFF}, read together with each person's position, on the running transaction's connection. */
+/** Accesses {@code CH_STAFF}, joined with each person's position, in the current transaction. */
 public record StaffTable(Connection connection) {
 
     private static final String SELECT = "select s.PERSON_ID_, s.ORG_, s.ROLES_, s.GROUPS_, s.POSITION_, s.ON_DUTY_,"
             + " p.GROUPS_, p.JURISDICTIONS_, d.JURISDICTIONS_ from CH_STAFF s"
             + " left join CH_POSITION p on p.CODE_ = s.POSITION_ left join CH_DEPARTMENT d on d.CODE_ = p.DEPARTMENT_";
 
-    /** A row: what an account said last, and what the organisation makes of any account of that person. */
+    /** A person's last known account, and the restrictions that the organisation applies to it. */
     private record Posting(Actor account, String position, boolean onDuty, Set<String> groups, Set<String> confined) {
 
         Member of(Actor actor) {
@@ -49,7 +49,7 @@ public record StaffTable(Connection connection) {
         return posting(personId).map(Posting::member);
     }
 
-    /** Somebody who is here, by their account as it is now; whoever is not listed is not confined. */
+    /** Resolves a signed-in user with their current account. An unlisted user has no restrictions. */
     public Member present(Actor actor) {
         return posting(actor.personId())
                 .orElseGet(() -> new Posting(actor, "", true, Set.of(), Set.of()))

@@ -8,7 +8,7 @@ import org.chancery.engine.Duties.Cover;
 import org.chancery.engine.Duties.Substitution;
 import org.chancery.engine.casefile.Sql;
 
-/** The table {@code CH_SUBSTITUTION}, on the running transaction's connection. Rows stay when their period is over. */
+/** Accesses {@code CH_SUBSTITUTION} in the current transaction. Expired rows are retained. */
 public record SubstitutionTable(Connection connection) {
 
     public void insert(Substitution substitution) {
@@ -34,12 +34,12 @@ public record SubstitutionTable(Connection connection) {
         return where("ID_ = ?", id).stream().findFirst();
     }
 
-    /** Those in which this person is the deputy at this moment. */
+    /** Returns the active substitutions in which this person is the substitute. */
     public List<Substitution> inForce(String deputy, Instant now) {
         return where("DEPUTY_ = ? and FROM_AT_ <= ? and UNTIL_AT_ > ?", deputy, now, now);
     }
 
-    /** The latest first. */
+    /** Returns the substitutions that end after the given time, latest start first. */
     public List<Substitution> endingAfter(Instant moment) {
         return where("UNTIL_AT_ > ?", moment);
     }

@@ -1,2 +1,2 @@
-/** The tables of the organisation: departments, positions, staff and substitutions. Only the main shard's have rows. */
+/** Stores departments, positions, staff and substitutions. Only the main shard has this data. */
 package org.chancery.engine.organisation;

@@ -10,12 +10,12 @@ import org.chancery.engine.Papers.Type;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds a file against the node's rules before anything of it is kept. In doubt it is refused. */
+/** Validates an upload against the node's rules before anything is stored. Fails closed. */
 record Admission(DocumentRules rules) {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
-    /** @throws NotPermitted if it is too large, or of no type that is taken in */
+    /** @throws NotPermitted if the file is too large or its type is not allowed */
     Type typeOf(byte[] content) {
         if (content.length > rules.largest()) {
             throw new NotPermitted("paper.too-large", Map.of("most", rules.largest() / 1024));
@@ -27,8 +27,8 @@ record Admission(DocumentRules rules) {
     }
 
     /**
-     * @return whether there is a scanner
-     * @throws NotPermitted if it has found something, or gave no answer
+     * @return whether a scanner is configured
+     * @throws NotPermitted if the scanner finds malware or fails
      */
     boolean scan(String caseNumber, byte[] content) {
         if (rules.scanner().isEmpty()) {

@@ -23,12 +23,12 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 
-/** The tables {@code CH_COMMENT} and {@code CH_MENTION}: what those who work on a case write to each other. */
+/** Stores staff comments on cases, and their mentions, in {@code CH_COMMENT} and {@code CH_MENTION}. */
 record Comments(Folders folders, Pace pace) {
 
     private static final int MOST_MENTIONED = 20;
 
-    /** Comments, each with the reader's mention if there is one; the parameter is the reader. */
+    /** Selects comments, joined with any mention of the person given as parameter. */
     private static final String WITH_MENTION = "select c.*, m.PERSON_ID_, m.UNREAD_ from CH_COMMENT c"
             + " left join CH_MENTION m"
             + " on m.CASE_NUMBER_ = c.CASE_NUMBER_ and m.COMMENT_ID_ = c.ID_ and m.PERSON_ID_ = ?";
@@ -117,7 +117,7 @@ record Comments(Folders folders, Pace pace) {
         pace.take(person, 1);
     }
 
-    /** A mention opens no case to anybody: so whoever could not follow it is not mentioned in vain. */
+    /** A mention grants no access, so only staff who can already open the case may be mentioned. */
     private static Set<String> colleagues(Connection connection, CaseFile file, List<Actor> mentioned) {
         Set<String> persons = new TreeSet<>();
         for (Actor colleague : mentioned) {
@@ -152,7 +152,7 @@ record Comments(Folders folders, Pace pace) {
         });
     }
 
-    /** The newest of those that this person has read, or has not. */
+    /** Returns the actor's latest read or unread mentions. */
     List<Mention> mentions(Connection connection, Actor actor, boolean unread) {
         record Found(String number, Comment comment) {}
         List<Found> found = Sql.ask(

@@ -21,18 +21,18 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * The content of documents, by case and address. It lies in the ledger and in no database: each part is sealed, and
- * withheld by a record {@code content-kept} of no case. The table {@code CH_CONTENT} says which record that is.
+ * Stores document content by case and content address, in the ledger only. Each part is encrypted and placed in the
+ * private part of a {@code content-kept} record without a case. {@code CH_CONTENT} maps parts to records.
  */
 record Contents(Folders folders, Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening) {
 
-    /** Bytes in one record: other acts come between the parts, and no voter is long busy with one entry. */
+    /** Bytes per record, so that other commands can interleave and no entry occupies a voter for long. */
     private static final int PART = 1024 * 1024;
 
     private static final String PATH = "content";
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Keeps the parts that the case does not have yet: so the same file is kept once, and a second attempt goes on. */
+    /** Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads. */
     void keep(Actor actor, String number, String address, JointKey key, byte[] content) {
         for (int part = 0; part * PART < content.length; part++) {
             byte[] plain = Arrays.copyOfRange(content, part * PART, Math.min(content.length, (part + 1) * PART));
@@ -61,7 +61,7 @@ record Contents(Folders folders, Ledger ledger, Function<Leaf, Optional<PrivateP
         });
     }
 
-    /** @return empty if a key of its persons is gone */
+    /** @return empty if one of the subject keys is gone */
     Optional<byte[]> read(String number, String address) {
         List<UUID> records = folders.transactions().run(connection -> records(connection, number, address));
         ByteArrayOutputStream content = new ByteArrayOutputStream();

@@ -12,10 +12,10 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.Sql;
 
 /**
- * A document as it stands in {@code CH_DOCUMENT}.
+ * A row of {@code CH_DOCUMENT}.
  *
- * @param address of its content, see {@link JointKey#address}
- * @param sealed the salt of its commitment, then its name in UTF-8
+ * @param address the content address; see {@link JointKey#address}
+ * @param sealed the commitment salt followed by the UTF-8 file name, encrypted
  */
 record DocumentRow(
         String id,
@@ -30,7 +30,7 @@ record DocumentRow(
         Instant at,
         boolean withdrawn) {
 
-    /** Oldest first. */
+    /** Returns the documents of a case, oldest first. */
     static List<DocumentRow> of(Connection connection, String number) {
         return Sql.ask(
                 connection,

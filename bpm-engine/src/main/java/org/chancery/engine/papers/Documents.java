@@ -22,8 +22,8 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTransitions;
 
 /**
- * The documents of cases. Who may open one: the applicant all; a department its own organisation's, and the
- * applicant's during an {@link Inspection}; whoever only sees the case, none.
+ * Stores the documents of cases. The applicant may open all of them. Staff may open their own organisation's documents,
+ * and the applicant's if the {@link Inspection} allows it. Other viewers may open none.
  */
 record Documents(Folders folders, Inspection inspection, Contents contents, Admission admission, Room room) {
 
@@ -58,7 +58,7 @@ record Documents(Folders folders, Inspection inspection, Contents contents, Admi
         return room.inTurn(actor.personId(), () -> keep(actor, number, name, content, about));
     }
 
-    /** The act's own record comes last: whoever finds it knows that all parts are kept. */
+    /** Writes the command's own record last, so its presence proves that all parts are stored. */
     private String keep(Actor actor, String number, String name, byte[] content, Set<String> about) {
         UUID act = Folders.actId();
         String id = RecordId.text(act);

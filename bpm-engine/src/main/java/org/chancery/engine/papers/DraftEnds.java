@@ -11,7 +11,7 @@ import org.operaton.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.operaton.bpm.engine.impl.task.TaskDefinition;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
-/** Removes a task's drafts in the transaction that completes or cancels it, whichever way that comes in. */
+/** Deletes a task's drafts in the transaction that completes or cancels it, whatever the entry point. */
 public final class DraftEnds extends AbstractBpmnParseListener {
 
     private final TaskListener ended = task -> Sql.change(

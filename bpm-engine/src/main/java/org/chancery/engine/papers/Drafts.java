@@ -33,16 +33,16 @@ import org.chancery.engine.task.TaskRights;
 import org.operaton.bpm.engine.OptimisticLockingException;
 
 /**
- * The table {@code CH_DRAFT}: one row for each task and person, a JSON object of field key to sealed value. Each value is
- * sealed for whom the form says it is about, and for the applicant: a subject of whom nothing but a draft was ever kept
- * is not offered for erasure, and the ledger keeps every draft's ciphertext.
+ * Stores form drafts in {@code CH_DRAFT}: one row per task and person, with a JSON object of encrypted values by field
+ * key. Each value is encrypted for its data subject and also for the applicant, because the ledger retains every
+ * draft's ciphertext and a subject who appears only in drafts cannot be selected for erasure.
  */
 record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
 
-    /** Bytes of JSON: four lists of the greatest length. */
+    /** Enough for four lists of maximum length. */
     private static final int LARGEST = 4 * FormInput.MAX_LIST * 3;
 
-    /** Bytes that count as one save. */
+    /** Bytes that count as one save for rate limiting. */
     private static final int PAGE = 4096;
 
     private static final ObjectMapper JSON =
@@ -92,7 +92,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
         return task;
     }
 
-    /** Whose keys seal each of these fields; without those that the form only shows, or whose person was erased. */
+    /** Returns the subjects whose keys encrypt each field. Omits read-only fields and those of erased subjects. */
     private Map<String, Set<String>> subjects(Connection connection, Tasks.Task task, Map<String, Object> values) {
         CaseFile file = new CaseTable(connection)
                 .byNumber(task.caseNumber())
@@ -118,7 +118,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
         return subjects;
     }
 
-    /** Whoever stands in a list, and the next places: those that the draft's entries get if they are new to the case. */
+    /** Returns the subjects in a list, plus the ids that the draft's entries would get if they are new. */
     private Set<String> ofList(Connection connection, CaseFile file, String list, Object drafted) {
         Set<Integer> places = new FieldTable(connection, folders.keys())
                 .places(file.number(), list)
@@ -153,7 +153,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
                     values.put(field.getKey(), JSON.readValue(plain.get(), Object.class));
                 }
             }
-        } catch (IOException e) { // its message quotes what was typed
+        } catch (IOException e) { // not chained, because its message quotes user input
             throw new EngineException.Failed("the draft of task " + taskId + " cannot be read", null);
         }
         return Collections.unmodifiableMap(values);
@@ -181,8 +181,8 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
     }
 
     /**
-     * Whoever ends the task at this moment loses or wins as against any other change of it, so no draft is left behind.
-     * After the draft's row: that is the order in which an ending takes the two.
+     * Causes an optimistic locking conflict with a concurrent task end, so no draft is orphaned. Must be called after
+     * writing the draft row, to use the same lock order as ending a task.
      */
     private static void touch(Connection connection, String taskId, int revision) {
         String sql = "update ACT_RU_TASK set REV_ = ? where ID_ = ? and REV_ = ?";
@@ -198,7 +198,7 @@ record Drafts(Folders folders, Tasks tasks, DeployedFiles files, Pace pace) {
     private static byte[] json(Object value) {
         try {
             return JSON.writeValueAsBytes(value);
-        } catch (IOException e) { // its message may quote what was typed
+        } catch (IOException e) { // not chained, because its message may quote user input
             throw new IllegalArgumentException("a draft may contain only JSON values");
         }
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Papers.Type;
 
-/** What a file is, by its content, and what it may be called. */
+/** Detects a file's type from its content, and sanitises its name. */
 final class FileTypes {
 
     private static final int LONGEST_NAME = 120;
@@ -49,7 +49,7 @@ final class FileTypes {
         return entries.contains("xl/workbook.xml") ? Optional.of(Type.XLSX) : Optional.empty();
     }
 
-    /** From the archive's directory, in lower case; none if that is broken. Nothing is unpacked. */
+    /** Returns the lower-case names from the central directory; none if it is corrupt. Nothing is decompressed. */
     private static Set<String> entries(byte[] content) {
         ByteBuffer zip = ByteBuffer.wrap(content).order(ByteOrder.LITTLE_ENDIAN);
         Set<String> names = new HashSet<>();
@@ -75,7 +75,10 @@ final class FileTypes {
         return content.length >= bytes.length && Arrays.equals(content, 0, bytes.length, bytes, 0, bytes.length);
     }
 
-    /** Without folders, or signs that hide or turn text, and ending as its content says: nobody saves it as a program. */
+    /**
+     * Removes paths and invisible or bidirectional characters, and enforces the type's extension so the file is not
+     * saved as an executable.
+     */
     static String name(String given, Type type) {
         String plain = given.replaceAll("(?s).*[/\\\\]", "")
                 .replaceAll("[\\p{C}\"<>:|?*]", "")

@@ -25,10 +25,10 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.rights.CaseRights;
 import org.chancery.ledger.PersonKeys;
 
-/** What all kinds of papers need: who may come to a case's folder, the key that seals what goes in, and records. */
+/** Access control, encryption and recording shared by documents, comments and drafts. */
 record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, DeployedModels models, Clock clock) {
 
-    /** A case that this person may not know of is answered like one that does not exist. */
+    /** A case that the actor may not see is reported as not found. */
     Reader reader(Connection connection, Actor actor, String number) {
         return find(connection, actor, number).orElseThrow(() -> new NotFound("case", number));
     }
@@ -44,7 +44,7 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, De
         return !actor.personId().equals(file.applicant()) && CaseRights.worked(actor, file, new CaseTable(connection));
     }
 
-    /** The same as {@link #reader}; nobody else changes the case or its papers until the transaction ends. */
+    /** Like {@link #reader}, but also locks the case and its documents until the transaction ends. */
     Reader alone(Connection connection, Actor actor, String number) {
         Sql.ask(connection, "select NUMBER_ from CH_CASE where NUMBER_ = ? for update", row -> true, number);
         return reader(connection, actor, number);
@@ -54,12 +54,15 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, De
         return new Parties(connection, reader, keys, models);
     }
 
-    /** @throws NotPermitted if there is no {@link #keyOf} them */
+    /** @throws NotPermitted if {@link #keyOf} is empty */
     JointKey requireKeyOf(Collection<String> persons) {
         return keyOf(persons).orElseThrow(() -> new NotPermitted("person.erased", Map.of()));
     }
 
-    /** Of those of these persons who were not erased. Not within a transaction: a new key waits for its own quorum. */
+    /**
+     * Returns the joint key of the persons who are not erased. Call outside a transaction: creating a key waits for its
+     * own quorum.
+     */
     Optional<JointKey> keyOf(Collection<String> persons) {
         List<String> living =
                 persons.stream().filter(person -> !keys.erased(person)).toList();
@@ -74,17 +77,17 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, De
         return JointKey.open(keys, place, sealed);
     }
 
-    /** Why this does not {@link #open}. */
+    /** Returns the reason why {@link #open} failed. */
     State whyClosed(byte[] ciphertext) {
         return JointKey.persons(ciphertext).stream().anyMatch(keys::erased) ? State.ERASED : State.UNREADABLE;
     }
 
-    /** The id that the record of the act on this thread is to have. */
+    /** Returns the record id for the current command. */
     static UUID actId() {
         return ActId.next().orElseGet(UUID::randomUUID);
     }
 
-    /** One transaction in somebody's name; if it changes anything, its record has this id. */
+    /** Runs a transaction as the actor. If it changes anything, its record gets this id. */
     void act(Actor actor, UUID id, Consumer<Connection> change) {
         ActId.under(
                 id,
@@ -96,7 +99,7 @@ record Folders(Transactions transactions, CaseRights rights, PersonKeys keys, De
                         })));
     }
 
-    /** Tells that somebody did this, and not in which case: only the private part of the record knows. */
+    /** Records an action without revealing the case, which appears only in the private part. */
     void tellOfNoCase(Connection connection, String type) {
         CaseTransitions.annotate(connection, new Transition(type, clock.instant()));
     }

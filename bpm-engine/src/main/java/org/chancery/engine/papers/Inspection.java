@@ -9,8 +9,8 @@ import org.chancery.engine.model.DeployedFiles;
 import org.chancery.engine.model.ProcessFile;
 
 /**
- * Who of the office opens what the applicant has handed in: whoever has an open task of which the model says so. Where it
- * says nothing, a task whose form shows every personal field of the application: nothing is kept from that one anyway.
+ * Decides which staff may open the applicant's documents: those with an open task for which the model grants access. By
+ * default, a task grants access if its form already shows every personal field of the application.
  */
 record Inspection(Tasks tasks, DeployedFiles files) {
 

@@ -5,12 +5,12 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Papers.InternalStatus;
 import org.chancery.engine.casefile.Sql;
 
-/** The table {@code CH_INTERNAL_STATUS}: how each organisation stands with a case. */
+/** Stores each organisation's internal status for a case in {@code CH_INTERNAL_STATUS}. */
 record InternalStatuses(Folders folders, Pace pace) {
 
     private static final String OWN = " where CASE_NUMBER_ = ? and ORG_ = ?";
 
-    /** Of a case that has ended there is nothing to say but its public status. */
+    /** An ended case has no internal status. */
     InternalStatus of(Connection connection, Reader staff) {
         return Sql.ask(
                         connection,

@@ -23,9 +23,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * A key that follows from the keys of several persons, so that erasing any one of them destroys it. What it seals begins
- * with their ids; then come a random nonce of 12 bytes and the ciphertext, AES-256-GCM (NIST SP 800-38D). The associated
- * data say where it belongs: moved to another row it does not open.
+ * A key derived from several subject keys, so that erasing any one of them destroys it.
+ *
+ * <p>Format: the subject ids, a random 12-byte nonce, and the AES-256-GCM ciphertext (NIST SP 800-38D). The associated
+ * data binds it to its row, so it cannot be decrypted elsewhere.
  */
 public final class JointKey {
 
@@ -49,7 +50,7 @@ public final class JointKey {
         secret = chain;
     }
 
-    /** The same for the same content, and no help in guessing it once the key is gone. */
+    /** Returns a deterministic keyed hash, which reveals nothing about the content once the key is erased. */
     String address(String caseNumber, byte[] content) {
         return text(mac(mac(secret, bytes("address " + caseNumber)), content));
     }
@@ -71,8 +72,8 @@ public final class JointKey {
     }
 
     /**
-     * @return empty if one of its persons was erased, or their key is missing or another one, as after a restore without
-     *     keys; also if it was altered or moved, which the audit names
+     * @return empty if a subject key is erased, missing or different (as after a restore without keys), or if the data
+     *     was altered or moved, which the audit reports
      */
     public static Optional<byte[]> open(PersonKeys keys, String place, byte[] sealed) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(sealed))) {
@@ -94,7 +95,7 @@ public final class JointKey {
         }
     }
 
-    /** The ids of those whose erasure destroys this. */
+    /** Returns the ids of the subjects whose erasure makes this ciphertext unreadable. */
     static Set<String> persons(byte[] ciphertext) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(ciphertext))) {
             return persons(in);

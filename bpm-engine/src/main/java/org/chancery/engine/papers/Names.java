@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 import org.chancery.engine.casefile.FieldTable;
 import org.chancery.engine.casefile.FieldTable.Kept;
 
-/** What the forms call a person: names, numbers, addresses. */
+/** Finds personal values from forms (names, numbers, addresses) in free text. */
 final class Names {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Names() {}
 
-    /** The texts of a field, or of an entry of a list. */
+    /** Returns the strings of a field or list entry. */
     static Stream<String> of(Kept field) {
         return field.opened().value().stream()
                 .filter(value -> !value.isEmpty())
@@ -32,12 +32,12 @@ final class Names {
                     .valueStream()
                     .filter(JsonNode::isTextual)
                     .map(JsonNode::asText);
-        } catch (JsonProcessingException e) { // its message quotes the entry
+        } catch (JsonProcessingException e) { // not chained, because its message quotes the entry
             throw new IllegalStateException("a list entry is not valid JSON");
         }
     }
 
-    /** Whether a text holds one of them whole; case, width, spaces and punctuation do not matter. */
+    /** Returns whether the text contains a complete value, ignoring case, width, spaces and punctuation. */
     static boolean standIn(String text, List<Kept> fields) {
         String searched = bare(text);
         return fields.stream()
@@ -46,7 +46,7 @@ final class Names {
                 .anyMatch(name -> tells(name) && searched.contains(name));
     }
 
-    /** Two ideographs are a name; three letters or digits, and what a check found, stand in any text. */
+    /** Two ideographs can be a name, whereas three letters or digits, or a boolean, could occur in any text. */
     private static boolean tells(String name) {
         int least = name.codePoints().anyMatch(Character::isIdeographic) ? 2 : 4;
         return name.length() >= least && !Set.of("true", "false").contains(name);
@@ -58,7 +58,7 @@ final class Names {
                 .replaceAll("[^\\p{L}\\p{N}]", "");
     }
 
-    /** As these keys of fields stand, others last; entries of a list by their places. */
+    /** Sorts fields in the order of these keys, with unknown fields last and list entries by position. */
     static Comparator<Kept> inOrder(List<String> keys) {
         return Comparator.comparing(
                         (Kept field) -> keys.indexOf(FieldTable.field(field.field())), Integer::compareUnsigned)

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.chancery.engine.EngineException.NotPermitted;
 
 /**
- * How often each person may write: an hour's worth at once, and then as fast as it comes back. It is kept in the leader's
- * memory, since a count in a table would itself fill the ledger; a new leader begins afresh. Any thread may call.
+ * A per-person token bucket that holds one hour's allowance. The state is in the leader's memory, because a counter in
+ * a table would itself fill the ledger; it resets when the leader changes. Thread-safe.
  */
 final class Pace {
 
@@ -18,7 +18,7 @@ final class Pace {
     private final Clock clock;
     private final int perHour;
 
-    /** When each person has all of it back; of those who have, nothing is kept. */
+    /** When each person's bucket is full again. Full buckets have no entry. */
     private final Map<String, Instant> rested = new HashMap<>();
 
     Pace(Clock clock, int perHour) {
@@ -27,13 +27,13 @@ final class Pace {
     }
 
     /**
-     * @param times how often this act counts; as an hour's worth at most, so that each can be done some time
-     * @throws NotPermitted with the {@code seconds} after which it will do; a refusal uses up nothing
+     * @param times the cost; capped at one hour's allowance, so that every request can succeed eventually
+     * @throws NotPermitted with the {@code seconds} to wait; a rejected request costs nothing
      */
     synchronized void take(String person, int times) {
         Instant now = clock.instant();
         Instant latest = now.plus(HOUR);
-        rested.values().removeIf(at -> !at.isAfter(now) || at.isAfter(latest)); // later still: the clock was set back
+        rested.values().removeIf(at -> !at.isAfter(now) || at.isAfter(latest)); // later than that means the clock was set back
         Instant then = rested.getOrDefault(person, now)
                 .plus(HOUR.multipliedBy(Math.min(times, perHour)).dividedBy(perHour));
         if (then.isAfter(latest)) {

@@ -19,7 +19,7 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 
-/** The face of papers. */
+/** Manages the documents, comments, form drafts and internal statuses of cases. */
 public final class PaperDesk implements Papers {
 
     private final Transactions transactions;
@@ -29,7 +29,7 @@ public final class PaperDesk implements Papers {
     private final Comments comments;
     private final InternalStatuses statuses;
 
-    /** @param opening opens a leaf's private part */
+    /** @param opening decrypts a leaf's private part */
     public PaperDesk(
             EngineConfig config,
             Ledger ledger,

@@ -20,10 +20,12 @@ import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ProcessFile;
 import org.chancery.ledger.PersonKeys;
 
-/** Whom the papers of one case can be about, as one reader finds it now, and so under whose keys a new one is sealed. */
+/**
+ * Determines whom a case's documents and comments are about, for one viewer, and so which subject keys encrypt them.
+ */
 final class Parties {
 
-    /** Of each list of persons: a key is made for each, whether somebody comes or not. */
+    /** Future entries covered per list of persons. Each gets a key, even if it is never filled. */
     private static final int NEXT_PLACES = 5;
 
     private final Reader reader;
@@ -32,10 +34,10 @@ final class Parties {
     private final CasePersons ids;
     private final List<Kept> kept;
 
-    /** Everybody but the applicant who is not erased, by person id; their fields in the order of the forms. */
+    /** The fields, in form order, of each non-erased subject other than the applicant, by person id. */
     private final Map<String, List<Kept>> others = new LinkedHashMap<>();
 
-    /** What this reader can tick, and the person ids that each stands for. */
+    /** The parties that the viewer can select, with their person ids. */
     private final Map<Party, Set<String>> choices = new LinkedHashMap<>();
 
     Parties(Connection connection, Reader reader, PersonKeys keys, DeployedModels models) {
@@ -57,12 +59,12 @@ final class Parties {
         offer();
     }
 
-    /** Those among whom this reader chooses. */
+    /** Returns the parties that the viewer can select. */
     List<Party> offered() {
         return List.copyOf(choices.keySet());
     }
 
-    /** Those of the {@linkplain #offered offered} with whom this is erased. */
+    /** Returns the {@linkplain #offered selectable} parties whose erasure makes this ciphertext unreadable. */
     List<Party> of(byte[] ciphertext) {
         Set<String> persons = JointKey.persons(ciphertext);
         return choices.entrySet().stream()
@@ -72,8 +74,8 @@ final class Parties {
     }
 
     /**
-     * Person ids for a file, which nobody here can read: if its author does not say, it is about everybody. Its name is
-     * held only against what the author is shown, who is told with whom it goes: that would confirm a guess.
+     * Returns the subjects of a file. Its content is not inspected, so by default it is about everyone. The file name
+     * is matched only against fields that the author can see, because the result is shown and could confirm a guess.
      */
     Set<String> ofDocument(Set<String> about, String name) {
         Set<String> persons = persons(about, name, field -> reader.sight().shows(field.field()));
@@ -85,9 +87,9 @@ final class Parties {
     }
 
     /**
-     * Person ids: the applicant, whom its author says, and whomever it names, be that known to the author or not.
+     * Returns the applicant, the selected parties and everyone named in the text, even if hidden from the author.
      *
-     * @throws NotPermitted if one of these parties is not offered
+     * @throws NotPermitted if a party is not selectable
      */
     Set<String> ofText(Set<String> about, String text) {
         return persons(about, text, field -> true);
@@ -106,7 +108,7 @@ final class Parties {
                 persons.add(person);
             }
         });
-        if (keys.erased(ids.applicant())) { // or there might be no erasure left that could reach it
+        if (keys.erased(ids.applicant())) { // otherwise no remaining erasure might cover it
             kept.forEach(field -> persons.add(field.personId()));
         }
         return persons;
@@ -139,10 +141,10 @@ final class Parties {
                 reader.sight().shows(name) ? Names.of(first).findFirst().orElse("") : "");
     }
 
-    /** The ids that those will have whom a task's form can yet bring into the case. */
+    /** Returns the ids that subjects added by later task forms will get. */
     private Set<String> newcomers() {
         if (others.isEmpty() && keys.erased(ids.applicant())) {
-            return Set.of(); // they may never come, and no erasure would reach what is sealed for them alone
+            return Set.of(); // they may never be added, so data encrypted only for them could not be erased
         }
         Set<String> persons = new HashSet<>();
         entered(taskForms()).forEach(field -> {

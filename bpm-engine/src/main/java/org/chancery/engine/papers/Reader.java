@@ -7,9 +7,9 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.rights.CaseRights.Sight;
 
 /**
- * Somebody before a case that they may know of.
+ * A user and a case that they may see.
  *
- * @param staff whether their department has or had a task in it; nobody is staff in an application of their own
+ * @param staff whether their department has or had a task in the case; never true for their own application
  */
 record Reader(Actor actor, CaseFile file, Sight sight, boolean staff) {
 

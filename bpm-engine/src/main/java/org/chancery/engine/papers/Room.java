@@ -12,8 +12,8 @@ import org.chancery.engine.EngineException.NotPermitted;
 import org.chancery.engine.casefile.Sql;
 
 /**
- * Whether there is room for a document. The applicant and each organisation have places of their own in a case, so nobody
- * can crowd out another; an applicant also has so many bytes a year. Any thread may call.
+ * Enforces upload quotas. The applicant and each organisation have separate document limits per case, so none can crowd
+ * out another. Applicants also have a yearly byte limit. Thread-safe.
  */
 final class Room {
 
@@ -28,7 +28,7 @@ final class Room {
         this.clock = clock;
     }
 
-    /** One of a person's files after the other: side by side all would find room, and be kept before any is counted. */
+    /** Serialises a person's uploads. Concurrent ones would all pass the check before any is counted. */
     <T> T inTurn(String person, Supplier<T> attach) {
         CompletableFuture<Void> own = new CompletableFuture<>();
         CompletableFuture<Void> before = attaching.put(person, own);
@@ -43,7 +43,7 @@ final class Room {
         }
     }
 
-    /** @throws NotPermitted if this person cannot add so many bytes to the case */
+    /** @throws NotPermitted if the upload would exceed a quota */
     void require(Connection connection, Reader author, int size) {
         long taken = DocumentRow.of(connection, author.number()).stream()
                 .filter(row -> row.isHandedIn(author.file()) ? author.isApplicant() : row.isOfOffice(author))

@@ -11,17 +11,21 @@ import org.chancery.engine.Erasures.Paper;
 import org.chancery.engine.casefile.Sql;
 import org.chancery.ledger.PersonKeys;
 
-/** What an erasure would do to documents and comments. Nothing is opened: each says for whom it is sealed. */
+/** Shows how an erasure would affect documents and comments. It reads only their subject lists and decrypts nothing. */
 public record SealedPapers(Connection connection, PersonKeys keys) {
 
-    /** Whether a case ever had any; all are sealed for its applicant. */
+    /** Returns whether the case ever had a document or comment. All are encrypted for its applicant. */
     public boolean areIn(String number) {
         String sql = "select 1 from CH_DOCUMENT where CASE_NUMBER_ = ?"
                 + " union select 1 from CH_COMMENT where CASE_NUMBER_ = ?";
         return !Sql.ask(connection, sql, row -> true, number, number).isEmpty();
     }
 
-    /** Those of a case that somebody can read now, oldest first. @param erased person ids */
+    /**
+     * Returns the case's documents and comments that are still readable, oldest first.
+     *
+     * @param erased the ids of the persons to be erased
+     */
     public List<Paper> of(String number, Set<String> erased) {
         return Stream.concat(
                         of(Paper.Kind.DOCUMENT, "CH_DOCUMENT", number, erased),

@@ -1,2 +1,2 @@
-/** What lies in a case's folder besides its forms: drafts, attachments, comments, the office's own status. */
+/** Case content other than form data: drafts, documents, comments and the internal status. */
 package org.chancery.engine.papers;

@@ -30,7 +30,7 @@ import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
-/** The cases that bad ratings open. They hold the service and the grade, and nothing else of the rated case. */
+/** Manages the follow-up cases for poor ratings. They contain only the service and grade of the rated case. */
 public final class FollowUps {
 
     private static final int KEY_BYTES = 32;
@@ -50,7 +50,7 @@ public final class FollowUps {
         this.clock = clock;
     }
 
-    /** Empty if none is deployed, or it is suspended: that must not keep a rating from being counted. */
+    /** Returns empty if the process is missing or suspended, which must not prevent the rating from being counted. */
     Optional<ProcessDefinition> inForce() {
         try {
             return Optional.of(models.latest(Ratings.FOLLOW_UP));
@@ -59,7 +59,7 @@ public final class FollowUps {
         }
     }
 
-    /** @param personal by field; the rater's key was made if there is any */
+    /** @param personal the personal values by field; if there are any, the rater's subject key must exist */
     CaseFile open(
             Connection connection,
             ProcessDefinition process,
@@ -88,7 +88,7 @@ public final class FollowUps {
         return cases.byNumber(number).orElseThrow();
     }
 
-    /** Its key is drawn by chance: the pseudonyms of its persons follow from it, and must not from the rated case. */
+    /** Uses a random key, because pseudonyms derive from it and must not be linkable to the rated case. */
     private CaseFile file(ProcessDefinition process, Actor rater, String number) {
         byte[] key = new byte[KEY_BYTES];
         chance.nextBytes(key);
@@ -109,7 +109,7 @@ public final class FollowUps {
                 "");
     }
 
-    /** A case ends. If it follows up a rating, its outcome is counted; one that is cut short excludes nothing. */
+    /** Counts the outcome if the ended case is a follow-up. A cancelled follow-up does not exclude the rating. */
     public static void ended(Connection connection, CaseFile file, ExecutionEntity instance) {
         if (!file.service().equals(Ratings.FOLLOW_UP)) {
             return;

@@ -12,10 +12,10 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 
 /**
- * Tells the hotline what it is to put right. It is told, not let into the case: a comment or a document of the hotline
- * there would show the clerks which case was rated.
+ * Gives the hotline a summary of the rated case, without access to the case itself. A hotline comment or document there
+ * would show the clerks which case was rated.
  *
- * @param facts of a case, as far as they are neither personal nor a department's own notes
+ * @param facts supplies a case's fields, except personal data and departments' internal notes
  */
 public record RatedCases(Tasks tasks, BiFunction<Connection, CaseFile, List<Cases.Field>> facts) {
 

@@ -28,7 +28,7 @@ import org.chancery.engine.identity.Acting;
 import org.chancery.engine.shard.OwnShard;
 import org.chancery.ledger.PersonKeys;
 
-/** The face of ratings. */
+/** Records ratings and starts their follow-up cases. */
 public record RatingDesk(
         Transactions transactions,
         FollowUps followUps,
@@ -43,7 +43,7 @@ public record RatingDesk(
     @Override
     public void rate(Actor actor, String caseNumber, Grade grade, String comment, String phone) {
         Map<String, String> personal = grade.isBad() ? personal(comment.strip(), phone.strip()) : Map.of();
-        transactions.run(connection -> rateable(connection, actor, caseNumber)); // no key is made for whoever may not
+        transactions.run(connection -> rateable(connection, actor, caseNumber)); // check first, so that a rejected request creates no key
         if (!personal.isEmpty()) {
             new CaseKeys(keys).made(List.of(actor.personId()));
         }
@@ -78,14 +78,14 @@ public record RatingDesk(
                 .filter(process -> grade.isBad())
                 .map(process -> followUps.open(connection, process, actor, rated, grade, personal));
         ratings.insert(rated, grade, clock.instant(), followUp.map(CaseFile::number));
-        // Never of the rated case: its trail, page and receipts are made of its records.
+        // Never attach it to the rated case, whose audit trail, page and receipts are built from its records.
         Transition told = followUp.map(file -> new CaseTransitions(connection, file.rootId()).of("rated"))
                 .orElseGet(() -> new Transition("rated", clock.instant()));
         CaseTransitions.annotate(connection, new Tally(connection).rated(told, rated.service(), grade));
         return grade;
     }
 
-    /** As at a filing: a follow-up must not be opened between the decision to erase somebody and its end. */
+    /** As with submissions, no follow-up may start while the person's confirmed erasure is in progress. */
     private void refuseErased(Connection connection, String person) {
         if (new ErasureTable(connection)
                 .lockOpen(person).stream().anyMatch(one -> one.state() == Erasures.State.CONFIRMED)) {

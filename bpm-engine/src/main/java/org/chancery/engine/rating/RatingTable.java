@@ -11,13 +11,13 @@ import org.chancery.engine.Ratings.Rating;
 import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.Sql;
 
-/** The table {@code CH_RATING}: the only place that ties a rating, and its follow-up, to the rated case. */
+/** Accesses {@code CH_RATING}, the only link from a rating and its follow-up to the rated case. */
 record RatingTable(Connection connection) {
 
-    /** What a follow-up is about. */
+    /** The subject of a follow-up. */
     record Rated(String caseNumber, String service, Grade grade) {}
 
-    /** Whoever rates the same case at the same time waits here, and then finds it rated. */
+    /** Locks the case, so that a concurrent request waits and then finds it already rated. */
     void hold(String caseNumber) {
         Sql.ask(
                 connection,

@@ -16,8 +16,8 @@ import org.chancery.engine.gate.Transition;
 import org.chancery.engine.register.RegisterTables;
 
 /**
- * The public count, as counters that only go up. Each moves in the transaction whose record tells of it, so that they
- * equal what a stranger counts; and whoever asks, without signing in, makes nobody read a million ratings.
+ * Monotonic counters for the public rating statistics. Each is incremented in the transaction that records the event,
+ * so a third party can recompute it from the ledger. Anonymous queries never scan the ratings.
  */
 record Tally(Connection connection) {
 
@@ -25,13 +25,13 @@ record Tally(Connection connection) {
     private static final String IN_TIME = "IN_TIME";
     private static final String LATE = "LATE";
 
-    /** @return what the record has to tell */
+    /** @return the transition to record */
     Transition rated(Transition told, String service, Grade grade) {
         count(grade.name(), service);
         return told.with("service", service).with("grade", grade.name());
     }
 
-    /** @return what the record has to tell */
+    /** @return the transition to record */
     Transition settled(Transition told, String service, boolean inTime, Optional<Exclusion> excluded) {
         count(inTime ? IN_TIME : LATE, service);
         excluded.ifPresent(reason -> count(reason.name(), service));

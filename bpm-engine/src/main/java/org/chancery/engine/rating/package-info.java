@@ -1,2 +1,2 @@
-/** What applicants say of cases that have ended (好差评). */
+/** Applicants' ratings of ended cases (好差评). */
 package org.chancery.engine.rating;

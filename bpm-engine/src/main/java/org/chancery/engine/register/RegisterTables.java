@@ -14,17 +14,17 @@ import org.chancery.engine.Registers;
 import org.chancery.engine.casefile.Sql;
 
 /**
- * Registers in two tables, on the connection of the running transaction. Every write names its row by primary key and
- * carries plain values, so that its row image follows from its parameters alone.
+ * Stores registers and counters in two tables, in the current transaction. Every write uses the primary key and plain
+ * values, so its row image can be derived from its parameters.
  */
 public final class RegisterTables implements Registers {
 
-    /** Creates the tables; run at genesis, H2 and PostgreSQL alike. */
+    /** Creates the tables at genesis, on both H2 and PostgreSQL. */
     public static final List<String> DDL = List.of(
             "create table CH_REGISTER (REGISTER_ varchar(64) not null, KEY_ varchar(255) not null,"
                     + " VALUE_ varchar(1000) not null, primary key (REGISTER_, KEY_))",
             "create table CH_COUNTER (NAME_ varchar(255) not null, VALUE_ bigint not null, primary key (NAME_))",
-            // Whoever begins a counter locks this row first: a row that is not there yet cannot be locked.
+            // Locked before a counter is created, because a row that does not exist yet cannot be locked.
             "insert into CH_COUNTER (NAME_, VALUE_) values ('', 0)");
 
     private static final String LOCK_COUNTER = "select VALUE_ from CH_COUNTER where NAME_ = ? for update";
@@ -32,7 +32,7 @@ public final class RegisterTables implements Registers {
 
     private final Connection connection;
 
-    /** @param connection the transaction's; neither committed nor closed here */
+    /** @param connection the transaction's connection; not committed or closed by this class */
     public RegisterTables(Connection connection) {
         this.connection = connection;
     }
@@ -52,7 +52,7 @@ public final class RegisterTables implements Registers {
         return true;
     }
 
-    /** Every entry of a register that is short, by key. */
+    /** Returns all entries by key. For small registers only. */
     public SortedMap<String, String> all(String register) {
         try (PreparedStatement statement =
                         prepare("select KEY_, VALUE_ from CH_REGISTER where REGISTER_ = ?", register);
@@ -67,7 +67,7 @@ public final class RegisterTables implements Registers {
         }
     }
 
-    /** Gives an entry another value; its row is locked from then on. */
+    /** Replaces the value of an entry, which locks its row. */
     public void replace(String register, String key, String value) {
         change("update CH_REGISTER set VALUE_ = ? where REGISTER_ = ? and KEY_ = ?", value, register, key);
     }
@@ -112,7 +112,7 @@ public final class RegisterTables implements Registers {
                 ResultSet row = statement.executeQuery()) {
             return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
         } catch (SQLTimeoutException e) {
-            throw new EngineException.NotCurrent(e); // too many waited for the same counter
+            throw new EngineException.NotCurrent(e); // too much contention on the counter
         } catch (SQLException e) {
             throw Sql.refusal(e);
         }
@@ -123,7 +123,7 @@ public final class RegisterTables implements Registers {
             return statement.executeUpdate();
         } catch (SQLException e) {
             if (String.valueOf(e.getSQLState()).startsWith(INTEGRITY_VIOLATION)) {
-                throw new EngineException.NotCurrent(e); // somebody entered the same key a moment earlier
+                throw new EngineException.NotCurrent(e); // the same key was inserted concurrently
             }
             throw Sql.refusal(e);
         }

@@ -20,17 +20,19 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * Rebuilds the state from the ledger alone in a scratch database and compares it with a live one (I3). The live one is
- * read in one snapshot, and exactly the leaves that it says it holds are replayed, so both speak for the same moment.
+ * Rebuilds the state from the ledger in a scratch database and compares it with a live database (I3). The live database
+ * is read in one snapshot, and exactly the leaves that it has marked are replayed, so both sides represent the same
+ * point in time.
  */
 public final class AuditRun {
 
     /**
-     * In a stopped database, a mark that is missing this many leaves or more below the top was removed: nobody
-     * remembers which commits a crash overtook, and one that hung while a thousand others finished is less likely than a
-     * hand. Should it be one after all, the report names what its leaf did as missing, and what an operator is told to
-     * do then, to rebuild the database from the ledger, loses nothing. A mark missing nearer to the top counts as behind,
-     * which the next start replays. A running node remembers what it committed, and needs no such limit.
+     * In an offline audit, a marker missing at least this far below the highest leaf counts as deleted. Tampering is
+     * more likely than a commit that hung while a thousand others finished. If it was such a commit, the report lists
+     * its changes as missing, and the recommended rebuild loses nothing.
+     *
+     * <p>A marker missing closer to the top counts as lag, which the next start replays. A running node knows what it
+     * committed and needs no such limit.
      */
     private static final long IN_FLIGHT = 1_000;
 
@@ -43,7 +45,7 @@ public final class AuditRun {
     }
 
     /**
-     * Audits the database of a stopped node as it lies: nothing is replayed into it, mended or moved.
+     * Audits a stopped node's database as it is, without replaying, repairing or moving anything.
      *
      * @throws Divergence if the ledger itself cannot be replayed
      */
@@ -72,26 +74,30 @@ public final class AuditRun {
         }
     }
 
-    /** What a stopped database must hold, though a mark of it may be missing. @param size of the ledger */
+    /**
+     * Returns the leaves that a stopped database must contain, even if their markers are missing.
+     *
+     * @param size the size of the ledger
+     */
     static HeldLeaves certain(HeldLeaves held, long size) {
         return held.and(HeldLeaves.allBelow(Math.min(held.top(), size) - IN_FLIGHT));
     }
 
-    /** Audits a database in use; its writers go on. */
+    /** Audits a database in use, without blocking writers. */
     public AuditReport of(DataSource live) throws SQLException {
         return of(live, new HeldLeaves());
     }
 
     /**
-     * As above. However far a commit falls behind others, it is told from a mark that was removed.
+     * Audits a database in use, and reliably distinguishes slow commits from deleted markers.
      *
-     * @param known leaves whose commits this node has seen to end well: they are in the database, and a missing mark of
-     *     theirs was removed. What commits after the call may be missing
+     * @param known the leaves that this node has committed successfully; a missing marker for one of them was deleted.
+     *     Leaves committed after this call may be absent.
      */
     public AuditReport of(DataSource live, HeldLeaves known) throws SQLException {
         try (Connection snapshot = live.getConnection()) {
-            HeldLeaves before = known.copy(); // ahead of the first statement; a connection outlives no loss of leaves
-            long size = ledger.head().size(); // what is appended from here on, the snapshot need not hold
+            HeldLeaves before = known.copy(); // copy before the first statement; if leaves are lost, the connection fails too
+            long size = ledger.head().size(); // the snapshot need not contain later leaves
             int isolation = snapshot.getTransactionIsolation();
             begin(snapshot);
             try {
@@ -104,17 +110,17 @@ public final class AuditRun {
         }
     }
 
-    /** Both products then show all tables as of the first statement; H2's repeatable read does so table by table. */
+    /** Serializable gives one snapshot of all tables on both databases; H2's repeatable read is per table. */
     static void begin(Connection snapshot) throws SQLException {
         snapshot.setAutoCommit(false);
         snapshot.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
     }
 
     /**
-     * Leaves that are missing among others may be commits that a crash overtook: these need nothing of each other. If
-     * what is held does not follow without them, their marks were removed, and all are replayed.
+     * Gaps in the markers may be independent commits interrupted by a crash. If replay fails without them, their
+     * markers were deleted, and all leaves are replayed.
      *
-     * @param certain what must be held, and is replayed
+     * @param certain the leaves that must be present, which are replayed
      */
     private AuditReport compare(Connection snapshot, LiveTables tables, HeldLeaves held, HeldLeaves certain, long size)
             throws SQLException {
@@ -157,7 +163,7 @@ public final class AuditRun {
         }
     }
 
-    /** A database that an older release left lacks nothing if it has what is in force. Keys stand before what was added. */
+    /** A database from an older release needs only the active version's columns. Key columns precede added ones. */
     private static Table due(Table table, int inForce, LiveTables live) {
         int version = table.columns().stream()
                 .filter(column -> live.columns(table.name()).contains(column.name()))

@@ -6,10 +6,10 @@ import java.util.Objects;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.image.Table;
 
-/** Names what differs between a row of the ledger and the live one. */
+/** Lists the differences between a row according to the ledger and the live row. */
 final class CellDifferences {
 
-    /** Stands for every column, or every row. */
+    /** Wildcard for all columns or all rows. */
     static final String ALL = "*";
 
     static final String NO_ROW = "(no row)";

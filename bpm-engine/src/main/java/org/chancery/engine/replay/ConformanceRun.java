@@ -21,7 +21,7 @@ import org.chancery.engine.gate.Digests;
 import org.chancery.engine.gate.HeldLeaves;
 import org.chancery.ledger.Ledger;
 
-/** Judges a whole ledger. Models are taken from the state that the ledger gives when it is replayed; no node runs. */
+/** Checks the conformance of a whole ledger without a running node. Models come from replaying the ledger. */
 public final class ConformanceRun {
 
     private final Ledger ledger;
@@ -29,8 +29,8 @@ public final class ConformanceRun {
     private final InstantSource clock;
 
     /**
-     * @param locale of the remarks: Chinese, or else English
-     * @param clock of this machine: nothing is overdue before its time has come here too
+     * @param locale the language of the findings: Chinese, otherwise English
+     * @param clock the local clock; a deadline is overdue only if it has also passed by this clock
      */
     public ConformanceRun(Ledger ledger, Locale locale, InstantSource clock) {
         this.ledger = ledger;
@@ -69,7 +69,7 @@ public final class ConformanceRun {
                 words.of(finding));
     }
 
-    /** Files of all deployments by their SHA-256, base64url. */
+    /** Returns the files of all deployments by SHA-256 (base64url). */
     private Map<String, byte[]> models(long size) {
         Map<String, byte[]> models = new HashMap<>();
         try (Rebuilt rebuilt = Rebuilt.of(ledger, HeldLeaves.allBelow(size));

@@ -19,8 +19,8 @@ import org.chancery.engine.image.Table;
 import org.chancery.ledger.Ledger;
 
 /**
- * Compares the database of a node that does not run with the ledger, at the leaves that it holds, and restores rows. It
- * works where replay would not go on any more. The ledger tells of it at the node's next start.
+ * Compares a stopped node's database with the ledger, at the leaves it has applied, and restores rows. This works even
+ * when replay can no longer proceed. The repair is recorded in the ledger at the node's next start.
  */
 public final class DatabaseRepair {
 
@@ -32,7 +32,7 @@ public final class DatabaseRepair {
         this.ledger = ledger;
     }
 
-    /** @param ground public, for ever */
+    /** @param ground the reason, which is permanently public */
     public StoppedRepair make(String ground) {
         StoppedDatabase stopped = new StoppedDatabase(config.database());
         if (!stopped.mayGoOn()) {
@@ -60,12 +60,12 @@ public final class DatabaseRepair {
                     .filter(name -> !tables.has(name))
                     .map(CellDifferences::noTable)
                     .toList();
-            if (!noMarks.isEmpty()) { // it does not say what it holds, so no row can be judged
+            if (!noMarks.isEmpty()) { // without markers, the expected rows are unknown
                 return new StoppedRepair.Compared(noMarks, 0, 0);
             }
-            SchemaChanges.make(connection); // as its next start would
+            SchemaChanges.make(connection); // as the next start would
             long top = HeldLeaves.load(connection).top();
-            // nothing commits any more, so a mark that is missing below is missing, with what its leaf did
+            // no commits are in flight, so any gap below the top is a real loss
             held = HeldLeaves.allBelow(Math.min(top, ledger.head().size()));
             connection.rollback();
         }
@@ -83,7 +83,7 @@ public final class DatabaseRepair {
         }
     }
 
-    /** Tables as they should be, whatever was done to those of the database. */
+    /** Uses table definitions from a scratch database, since the live ones may have been altered. */
     private LedgerState state() throws SQLException {
         try (HikariDataSource scratch = H2Pool.scratch();
                 Connection connection = scratch.getConnection()) {

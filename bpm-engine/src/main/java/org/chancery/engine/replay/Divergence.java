@@ -1,8 +1,8 @@
 package org.chancery.engine.replay;
 
 /**
- * The database does not hold what the ledger says it held before a leaf, or the leaf cannot be read. Replay stops here
- * and the node stays closed for writing; the message says what mends it.
+ * Thrown if the database does not match the ledger's state before a leaf, or the leaf cannot be read. Replay stops and
+ * the node rejects writes. The message explains how to recover.
  */
 public final class Divergence extends RuntimeException {
 
@@ -17,7 +17,7 @@ public final class Divergence extends RuntimeException {
         this.leaf = leaf;
     }
 
-    /** A record that cannot be read here: nothing behind it can be applied either, so replay stops. */
+    /** For a record that this node cannot read. Replay stops, since later records depend on it. */
     static Divergence unreadable(long leaf, Exception cause) {
         return new Divergence(
                 "Leaf " + leaf + " of the ledger cannot be read here: " + cause.getMessage()
@@ -26,7 +26,7 @@ public final class Divergence extends RuntimeException {
                 cause);
     }
 
-    /** A node that was not upgraded, or was put back, while others write what it does not read. */
+    /** For a record in a newer format, on a node that was not upgraded or was downgraded. */
     static Divergence newerFormat(long leaf) {
         return new Divergence(
                 "Leaf " + leaf + " of the ledger was written by a newer version of Chancery, which this version does"
@@ -36,7 +36,7 @@ public final class Divergence extends RuntimeException {
                 null);
     }
 
-    /** The same, where the ledger goes over to a version of the schema that did not come with this program. */
+    /** For a record that activates a schema version unknown to this release. */
     static Divergence unknownSchema(long leaf, int version) {
         return new Divergence(
                 "Leaf " + leaf + " of the ledger activates version " + version + " of the schema, which this"

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
 
-/** What the process engine keeps in memory of its database: parsed models. Dropped whenever they may be wrong (I1). */
+/** Clears the process engine's cache of parsed models whenever it may be stale (I1). */
 public final class EngineCaches {
 
     private final ProcessEngineConfigurationImpl engine;
@@ -22,7 +22,7 @@ public final class EngineCaches {
         }
     }
 
-    /** Drops what was parsed from tables that replay touched. */
+    /** Clears the cache if replay changed a repository table. */
     public void replayed(Set<String> tables) {
         if (tables.stream().anyMatch(table -> table.startsWith("ACT_RE_"))) {
             drop();

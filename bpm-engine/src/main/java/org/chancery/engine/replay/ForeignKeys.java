@@ -9,9 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Foreign keys that are set aside while rows come table by table: some point at rows that come later. H2 has a switch for
- * it. PostgreSQL has one for administrators alone, so its constraints are dropped and made again within the transaction
- * that brings the rows; it holds all of it or nothing, whatever happens.
+ * Suspends foreign keys while tables are loaded one by one. H2 has a setting for this. PostgreSQL's setting needs a
+ * superuser, so the constraints are dropped and recreated atomically in the loading transaction.
  */
 final class ForeignKeys implements AutoCloseable {
 
@@ -28,12 +27,12 @@ final class ForeignKeys implements AutoCloseable {
         this.transactional = areTransactional(connection);
     }
 
-    /** Whether they come back by a rollback. */
+    /** Returns whether a rollback restores the constraints. */
     static boolean areTransactional(Connection connection) throws SQLException {
         return connection.getMetaData().getDatabaseProductName().equalsIgnoreCase("postgresql");
     }
 
-    /** On PostgreSQL this belongs to the running transaction. */
+    /** On PostgreSQL, this is part of the current transaction. */
     static ForeignKeys lift(Connection connection) throws SQLException {
         ForeignKeys keys = new ForeignKeys(connection);
         if (keys.transactional) {
@@ -59,7 +58,7 @@ final class ForeignKeys implements AutoCloseable {
         }
     }
 
-    /** All rows are there. PostgreSQL checks them. */
+    /** Restores the constraints after loading. PostgreSQL validates the rows. */
     void restore() throws SQLException {
         for (String constraint : again) {
             run(constraint);

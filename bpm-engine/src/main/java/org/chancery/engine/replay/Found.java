@@ -6,11 +6,11 @@ import java.util.stream.Stream;
 import org.chancery.engine.AuditReport.Difference;
 
 /**
- * What differs between the live database and the ledger, as far as it was found.
+ * The differences found so far between the live database and the ledger.
  *
  * @param rows the first rows that differ
- * @param shapes tables and columns that only one side has, or that cannot be read
- * @param differing how many rows differ
+ * @param shapes tables and columns that exist on only one side or cannot be read
+ * @param differing the total number of rows that differ
  */
 record Found(List<WrongRow> rows, List<Difference> shapes, long differing) {
 
@@ -31,14 +31,14 @@ record Found(List<WrongRow> rows, List<Difference> shapes, long differing) {
         return differing + shapes.size();
     }
 
-    /** What differs, by table and key or column, fit for a log: no value, and no key that somebody made up. */
+    /** Returns the table and key or column of each difference. Safe to log: no values and no injected keys. */
     List<String> names() {
         Stream<String> strange = shapes.stream().map(shape -> shape.table() + " " + shape.column());
         return Stream.concat(strange, rows.stream().map(WrongRow::named).map(row -> row.table() + " " + row.key()))
                 .toList();
     }
 
-    /** These without rows that are right again. */
+    /** Returns a copy without the restored rows. */
     Found without(List<WrongRow> restored) {
         return new Found(
                 rows.stream().filter(row -> !restored.contains(row)).toList(), shapes, differing - restored.size());

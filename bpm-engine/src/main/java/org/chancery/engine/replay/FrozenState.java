@@ -6,12 +6,12 @@ import org.chancery.engine.StateHash;
 import org.h2.mvstore.Cursor;
 
 /**
- * All rows as the ledger's first leaves gave them, to be read while the state goes on. For one thread, once; what it needs
- * of the file is kept until it is closed.
+ * A point-in-time view of all rows, readable while the state advances. Single use and not thread-safe. It pins its
+ * version of the state file until closed.
  *
- * @param last record of the last of these leaves
- * @param fingerprint of the schema that the rows are of
- * @param rows for each table its keys and rows
+ * @param last the record id of the last applied leaf
+ * @param fingerprint the schema fingerprint of the rows
+ * @param rows a cursor over the keys and rows of each table
  */
 record FrozenState(
         StateHash hash, UUID last, byte[] fingerprint, Map<String, Cursor<byte[], byte[]>> rows, Runnable release)

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a database ready for the gate. An empty log begins with a genesis record, whose images are all rows that the
- * schema's creation left; a database without it is emptied and replayed from there.
+ * Prepares a database for the commit gate. An empty log starts with a genesis record, which contains all rows created
+ * with the schema. A database that lacks this record is cleared and replayed from the start.
  */
 public final class Genesis {
 
@@ -38,14 +38,14 @@ public final class Genesis {
     private final Optional<NodeKey> key;
     private final int version;
 
-    /** Of a node that does not sign its records. */
+    /** For a node that does not sign its records. */
     public Genesis(SchemaScripts scripts) {
         this(scripts, Optional.empty(), SchemaVersions.SHIPPED.newest());
     }
 
     /**
-     * @param key with which the node signs its records, from the first one on
-     * @param version of the schema with which an empty log begins
+     * @param key the key that signs all of the node's records
+     * @param version the schema version for a new log
      */
     public Genesis(SchemaScripts scripts, Optional<NodeKey> key, int version) {
         this.scripts = scripts;
@@ -54,11 +54,11 @@ public final class Genesis {
     }
 
     /**
-     * Creates the schema if it is missing and makes sure that the log has its genesis record.
+     * Creates the schema if it is missing and ensures that the log has a genesis record.
      *
-     * @param patienceMillis how long to wait for a leader if the log is empty
-     * @return a gate on the database, still closed
-     * @throws LedgerException.NoQuorum if the log is empty and no leader came in time
+     * @param patienceMillis the maximum wait for a leader if the log is empty
+     * @return a closed gate for the database
+     * @throws LedgerException.NoQuorum if the log is empty and no leader is elected in time
      */
     public Gate prepare(
             String node, DataSource database, Ledger ledger, Clock clock, GateSteps steps, long patienceMillis)
@@ -107,9 +107,9 @@ public final class Genesis {
     }
 
     /**
-     * The lead may move meanwhile. Within a term it is the same entry each time, so that the log gets it once.
+     * Appends with retries, since leadership may change. Retries within a term reuse the entry, so it is deduplicated.
      *
-     * @return empty if the log has begun without this call being told so
+     * @return empty if the log got its first record without this call receiving an acknowledgement
      */
     private static Optional<Committed> append(Ledger ledger, Function<Long, Entry> inTerm, long end)
             throws InterruptedException {
@@ -127,17 +127,17 @@ public final class Genesis {
         }
     }
 
-    /** Marks that stood there without the first leaf's are gone too. */
+    /** Also discards any markers of later leaves. */
     private static void empty(Connection connection, Gate gate) throws SQLException {
         SchemaScripts.empty(connection, gate.schema());
         gate.held().become(new HeldLeaves());
     }
 
-    /** The term in which to write the genesis record; empty if the log has one. */
+    /** Returns the term in which to write the genesis record; empty if the log already has one. */
     private static Optional<Long> awaitBeginning(Ledger ledger, long end) throws InterruptedException {
         while (ledger.head().size() == 0) {
             Optional<Long> term = ledger.writableTerm();
-            // Who may append has applied all there was: only now does an empty log mean that there is no record.
+            // Recheck: a writable node has applied all entries, so only now is an empty log conclusive.
             if (term.isPresent() && ledger.head().size() == 0) {
                 return term;
             }

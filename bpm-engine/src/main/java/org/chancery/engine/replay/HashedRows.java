@@ -6,7 +6,7 @@ import org.chancery.engine.image.SetHash;
 import org.chancery.engine.image.Table;
 import org.h2.mvstore.MVMap;
 
-/** The rows of one table as the ledger gives them, and the hash that follows them. Not for several threads at once. */
+/** The rows of one table according to the ledger, with their incremental hash. Not thread-safe. */
 final class HashedRows {
 
     final Table table;
@@ -18,7 +18,7 @@ final class HashedRows {
         this.map = map;
     }
 
-    /** @param before the row that it replaces; {@code null} if it is new */
+    /** @param before the replaced row; {@code null} for an insert */
     void put(byte[] keyBefore, byte[] before, byte[] key, byte[] row) {
         if (before != null) {
             hash.remove(before);
@@ -35,14 +35,14 @@ final class HashedRows {
         hash.remove(row);
     }
 
-    /** Whether these rows are those that were added. */
+    /** Returns whether the stored rows still match the hash. */
     boolean isSound() {
         SetHash counted = new SetHash();
         map.values().forEach(counted::add);
         return counted.equals(hash);
     }
 
-    /** Takes its hash from those that were saved under this version of the schema; whether its rows give it. */
+    /** Reads this table's hash from those saved under the schema version, and returns whether the rows match it. */
     boolean goOn(int version, ByteBuffer saved) {
         if (table.since() > version) {
             return map.isEmpty();

@@ -25,24 +25,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Spares a node that starts the replay of most leaves: if its database holds less than half of what somebody has as rows,
- * it is filled with these. They come from the ledger's state beside the database, or, if that is lost too, from a snapshot,
- * which must have the hash of which this node's own copy of the ledger tells. Whatever fails here costs a replay.
+ * Speeds up startup by loading rows instead of replaying leaves, if the database has less than half of the leaves that
+ * an available state covers. The rows come from the local ledger state or, if that is lost too, from a snapshot whose
+ * hash matches the one in this node's own ledger. Any failure falls back to replay.
  */
 public final class HeadStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeadStart.class);
 
-    /** Rows come faster than leaves, but all of them have to. */
+    /** Loading rows is faster than replay, but always loads all of them. */
     private static final int WORTH = 2;
 
-    /** Snapshots by which a busy ledger may grow until it tells of one. */
+    /** Snapshot intervals by which a busy ledger may grow before it records a snapshot's hash. */
     private static final int LATE = 3;
 
-    /** For all that is waited for of this node's copy of the ledger: it may grow for ever. */
+    /** Total time to wait for the local ledger, which may never stop growing. */
     private static final long WAITING_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    /** Members make newer snapshots, and delete older ones, while this node's copy of the ledger catches up. */
+    /** Peers create and delete snapshots while the local ledger catches up. */
     private static final int ASKINGS = 10;
 
     private static final long LEADER_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -55,10 +55,10 @@ public final class HeadStart {
     private final SnapshotFolder folder;
     private final long every;
     private final long waitingEnds = System.nanoTime() + WAITING_NANOS;
-    /** Sizes of states of which one member says something else than the ledger: no other member is believed then. */
+    /** Sizes at which a peer's snapshot contradicted the ledger. No other snapshot of that size is trusted. */
     private final Set<Long> disputed = new HashSet<>();
 
-    /** Sizes of members' snapshots that were waited for in the ledger. */
+    /** Sizes of peer snapshots whose recorded hash has already been awaited. */
     private final Set<Long> tried = new HashSet<>();
 
     private HeadStart(Ledger ledger, DataSource database, Gate gate, Path kept, long every) {
@@ -71,10 +71,10 @@ public final class HeadStart {
     }
 
     /**
-     * Fills the database if that is worth it. May take minutes, or wait for this node's copy of the ledger.
+     * Loads the database if worthwhile. May take minutes, or wait for the local ledger to catch up.
      *
-     * @param database the real one, not gated, which nobody else uses yet
-     * @param gate closed
+     * @param database the ungated database, not yet in use
+     * @param gate the closed gate
      */
     public static void take(EngineConfig config, Ledger ledger, DataSource database, Gate gate) {
         config.stateFolder().ifPresent(kept -> {
@@ -98,7 +98,7 @@ public final class HeadStart {
         if (!isWorth(held, ahead) || held > 0 && ledger.head().size() == 0) {
             return;
         }
-        // whoever names the database of another ledger by mistake must not lose it
+        // never overwrite another ledger's database that was configured by mistake
         new SameLedger(ledger, database, gate.held()).require();
         try (LedgerState state = state()) {
             fill(state, line);
@@ -112,7 +112,7 @@ public final class HeadStart {
         return offered / WORTH > held;
     }
 
-    /** How far the newest snapshot of whoever leads goes: this node's copy of the ledger may have to catch up yet. */
+    /** Returns the size of the leader's latest snapshot, which may be ahead of the local ledger. */
     private long newestOfLeader(SnapshotLine line, boolean empty) throws InterruptedException {
         Members members = ledger.members().orElseThrow();
         long end = System.nanoTime() + (empty ? LEADER_NANOS : 0);
@@ -152,17 +152,17 @@ public final class HeadStart {
     }
 
     /**
-     * The newest first. What a node says of the state in the ledger must not be confirmed by itself: it is asked for that
-     * snapshot only if nobody else has it, and after all others.
+     * Tries the newest snapshot first. A node should not confirm its own recorded hash, so its snapshot is used only if
+     * no other peer has one of that size, and only after all other offers.
      */
     private void fetch(LedgerState state, SnapshotLine line) throws InterruptedException {
         Map<Long, List<String>> offers = line.offered();
-        long most = Math.max(ofLeader(), newestOfLeader(line, false)); // its head may be a second old
+        long most = Math.max(ofLeader(), newestOfLeader(line, false)); // the leader's reported head may be a second old
         List<Offer> unconfirmed = new ArrayList<>();
         for (Map.Entry<Long, List<String>> offered : offers.entrySet()) {
             long size = offered.getKey();
             if (size % every != 0 || size > most || !isWorth(state.size(), size)) {
-                continue; // honest members have none of such a size
+                continue; // not a plausible or useful size
             }
             Optional<RecordedState.Told> told = tried.add(size) ? told(size) : new RecordedState(ledger, size).find();
             if (told.isPresent()) {
@@ -182,7 +182,7 @@ public final class HeadStart {
         }
     }
 
-    /** A snapshot that some members have. */
+    /** A snapshot and the peers that have it. */
     private record Offer(long size, RecordedState.Told told, List<String> members) {}
 
     private void fetch(LedgerState state, SnapshotLine line, Offer offer) {
@@ -205,7 +205,7 @@ public final class HeadStart {
         }
     }
 
-    /** How many leaves the leader has, as far as that is known: nobody has a state after more. */
+    /** Returns the leader's last known ledger size, which no valid snapshot can exceed. */
     private long ofLeader() {
         return ledger.status().peers().stream()
                 .filter(peer -> peer.role() == LedgerStatus.Role.LEADER)
@@ -232,7 +232,7 @@ public final class HeadStart {
                             folder.file(size), ledger.leaf(size - 1).id(), schema, ledger.cipher(), taker));
             LOG.info(
                     "The state after {} entries was loaded from a snapshot of {}; its hash matches the ledger", size, from);
-        } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) { // whatever a file makes happen
+        } catch (IOException | RuntimeException | LinkageError | OutOfMemoryError e) { // the file is untrusted and may cause any failure
             remove(size);
             if (state.isLost()) {
                 throw new IllegalStateException("the ledger state file cannot be written", e);
@@ -259,7 +259,7 @@ public final class HeadStart {
 
     private void load(LedgerState state) throws SQLException {
         try (Connection connection = database.getConnection()) {
-            gate.held().become(new HeldLeaves()); // whatever fails from here on, no leaf is passed over
+            gate.held().become(new HeldLeaves()); // reset first, so that no leaf is skipped after a failure
             try {
                 long rows = new RowLoad(database, connection, gate.schema(), state).load();
                 LOG.info(

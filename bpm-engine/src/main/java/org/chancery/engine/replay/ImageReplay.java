@@ -12,10 +12,7 @@ import java.util.StringJoiner;
 import org.chancery.engine.image.RowImage;
 import org.chancery.engine.image.Table;
 
-/**
- * Applies row images to a database, statement by statement in their order, on one connection. Statements are prepared
- * once per table and set of columns.
- */
+/** Applies row images in order on one connection. Prepared statements are cached per table and column set. */
 final class ImageReplay implements AutoCloseable {
 
     private static final int MAX_PREPARED = 512;
@@ -29,7 +26,7 @@ final class ImageReplay implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** @throws Divergence if a row that must be there is not, or one is that must not be */
+    /** @throws Divergence if an expected row is missing or an unexpected one exists */
     void apply(long leaf, List<RowImage> images) throws SQLException {
         for (RowImage image : images) {
             int count;

@@ -19,7 +19,7 @@ import org.chancery.engine.cluster.StateAgreement;
 import org.chancery.engine.gate.Gate;
 import org.chancery.ledger.Ledger;
 
-/** The face of the comparison: who may see and restore rows is checked here, for every way in. */
+/** Exposes the integrity scan. Access to differences and row restoration is authorised here for all entry points. */
 public final class IntegrityDesk implements Integrity, AutoCloseable {
 
     private final String node;
@@ -51,10 +51,10 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
     }
 
     /**
-     * Begins to compare, on a thread of its own.
+     * Starts scanning on a background thread.
      *
-     * @param database the real one, not gated
-     * @param reached told when {@link #reached()} has a newer state; must not wait
+     * @param database the ungated database
+     * @param reached called when {@link #reached()} changes; must not block
      */
     public static IntegrityDesk open(
             EngineConfig config,
@@ -87,7 +87,7 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
         return new IntegrityDesk(config.nodeId(), check, others, snapshots, standingBack, gate, keeper, restorations);
     }
 
-    /** They are for other members: this node has the ledger's state itself. */
+    /** Snapshots are only for peers, since this node has its own ledger state. */
     private static Optional<Snapshots> snapshots(EngineConfig config, Ledger ledger) {
         return ledger.members()
                 .flatMap(members -> config.stateFolder().map(kept -> {
@@ -97,7 +97,7 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
                 }));
     }
 
-    /** The last state of which this node keeps a snapshot. */
+    /** Returns the hash of this node's latest snapshot. */
     public Optional<StateHash> reached() {
         return snapshots.flatMap(Snapshots::last);
     }
@@ -141,19 +141,19 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
             throw new EngineException.NotPermitted("integrity.administrators-only", Map.of());
         }
         keeper.divergence().ifPresent(stopped -> {
-            throw new EngineException.Diverged(stopped); // the stopped node can be repaired
+            throw new EngineException.Diverged(stopped); // use the offline repair instead
         });
         List<WrongRow> rows = check.found().rows();
         if (rows.isEmpty()) {
             throw new EngineException.NotFound("difference", node);
         }
-        check.prepare(); // the gate is closed for the rows alone
+        check.prepare(); // prepare first, so the gate is closed only while rows are written
         restorations.ordered(actor, WrongRow.restoration(node, ground, rows));
         int restored = keeper.atRest(() -> {
             try {
                 return check.restore(rows);
             } finally {
-                gate.forget(); // some may be right even if it failed
+                gate.forget(); // some rows may have been restored despite a failure
             }
         });
         gate.changed();
@@ -163,7 +163,7 @@ public final class IntegrityDesk implements Integrity, AutoCloseable {
     @Override
     public void close() {
         standingBack.ifPresent(StandingBack::close);
-        snapshots.ifPresent(Snapshots::close); // it reads what the other one closes
+        snapshots.ifPresent(Snapshots::close); // close first, because it reads the scanner's state
         check.close();
     }
 }

@@ -21,10 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens the gate and keeps it honest, on one thread of its own. The same steps serve a start, a promotion and an
- * unknown outcome: wait until nothing commits, replay what the database has not got, append a barrier record in the
- * present term, which settles every earlier outcome, replay up to it, open. While another node leads, it replays what
- * that node commits.
+ * Opens and supervises the commit gate, on its own thread. Startup, promotion and an unknown commit outcome use the
+ * same steps: wait for in-flight commits, replay missing leaves, append a barrier in the current term (which resolves
+ * all earlier outcomes), replay up to it, and open the gate. On a standby, it replays the leader's commits.
  */
 public final class Keeper implements AutoCloseable {
 
@@ -34,23 +33,23 @@ public final class Keeper implements AutoCloseable {
     private static final Duration ENDING = Duration.ofSeconds(30);
 
     /**
-     * How long the ledger may not be writable before an open gate closes. A busy machine answers late now and then;
-     * what commits meanwhile asks the ledger itself, and a refusal closes the gate at once.
+     * The time for which the ledger may be unwritable before an open gate closes, to tolerate delays under load.
+     * Commits still go to the ledger meanwhile, and a rejection closes the gate immediately.
      */
     private static final Duration LATE = Duration.ofSeconds(1);
 
-    /** How long a node may fail before another one should lead. */
+    /** The time for which recovery may keep failing before this node gives up leadership. */
     private static final Duration FAILING = Duration.ofSeconds(5);
 
-    /** What hangs on the gate being open: the job executor, the caches. */
+    /** A component that depends on the gate's state, such as the job executor or a cache. */
     public interface Dependants {
-        /** Replay changed these tables (upper case). Called on the keeper's thread. */
+        /** Called on the coordinator's thread after replay changed these tables (upper case). */
         void replayed(Set<String> tables);
 
-        /** The gate is open, and {@link #closed} has come back. Called on the keeper's thread. */
+        /** Called on the coordinator's thread once the gate is open and {@link #closed} has returned. */
         void opened();
 
-        /** The gate is closed. Called on a thread of its own: a job that runs may take its time. */
+        /** Called when the gate closes, on a separate thread, so it may wait for running jobs. */
         void closed();
     }
 
@@ -71,10 +70,10 @@ public final class Keeper implements AutoCloseable {
     private volatile Divergence divergence;
     private volatile Throwable failure;
     private volatile boolean stopped;
-    /** Another member's engine leads, and this node holds what it had at the last turn. */
+    /** Whether another node leads and this node was caught up in the last iteration. */
     private volatile boolean standingBy;
 
-    /** As of the last turn. */
+    /** As of the last iteration. */
     private volatile long ledgerSize;
 
     private boolean full;
@@ -82,12 +81,12 @@ public final class Keeper implements AutoCloseable {
     private long writableAt;
     private long failingSince;
 
-    /** @param database the real one, not gated */
+    /** @param database the ungated database */
     public Keeper(Gate gate, Ledger ledger, DataSource database) {
         this(gate, ledger, database, LATE);
     }
 
-    /** @param late how long the ledger may not be writable before an open gate closes */
+    /** @param late the time for which the ledger may be unwritable before an open gate closes */
     Keeper(Gate gate, Ledger ledger, DataSource database, Duration late) {
         this.late = late;
         this.noPersonKeys = new Lack(late);
@@ -108,13 +107,13 @@ public final class Keeper implements AutoCloseable {
         thread.start();
     }
 
-    /** A leaf that nobody here waited for: somebody else leads, or a caller gave up too early. */
+    /** Handles a leaf that no local commit was waiting for: another node leads, or a caller timed out. */
     private void notice() {
         gate.close();
         wake.release();
     }
 
-    /** Whoever hangs on the gate; told at once if it is open already. From now on this node may lead others. */
+    /** Registers the listener, which is notified if the gate is already open, and makes this node eligible to lead. */
     public void attach(Dependants newDependants) {
         telling.attach(newDependants);
         lead.begin();
@@ -122,13 +121,13 @@ public final class Keeper implements AutoCloseable {
     }
 
     /**
-     * Waits until this node can serve, for as long as replay goes on or its copy of the ledger comes nearer to what the
-     * database holds: its gate has opened, or it stands by another member's engine.
+     * Waits until the gate is open or the node is a standby. Keeps waiting as long as replay or the local ledger makes
+     * progress.
      *
-     * @param patienceMillis how long to wait while nothing moves
-     * @throws EngineException.NoQuorum if nothing moved for that long
-     * @throws EngineException.Failed if nothing moved because the database or this node fails, with the failure's words
-     * @throws Divergence if replay stopped for good
+     * @param patienceMillis the maximum time without progress
+     * @throws EngineException.NoQuorum if there was no progress for that long
+     * @throws EngineException.Failed if a database or node failure prevented progress; includes its message
+     * @throws Divergence if replay stopped permanently
      */
     public void awaitServing(long patienceMillis) {
         long seen = -1;
@@ -152,7 +151,7 @@ public final class Keeper implements AutoCloseable {
         }
     }
 
-    /** Why the gate did not open: what failed at the last turn, if anything did but the ledger's majority. */
+    /** Returns the reason why the gate did not open: the last failure, or else a missing quorum. */
     private EngineException stuck() {
         Throwable last = failure;
         if (last == null && isAheadOfLedger() && gate.anotherLeads()) {
@@ -186,16 +185,16 @@ public final class Keeper implements AutoCloseable {
         return now.quorum() ? Availability.CATCHING_UP : Availability.NO_QUORUM;
     }
 
-    /** Why replay stopped for good, if it did. */
+    /** Returns the reason if replay has stopped permanently. */
     public Optional<Divergence> divergence() {
         return Optional.ofNullable(divergence);
     }
 
     /**
-     * Does something while the gate is closed, nothing commits and the database holds every leaf that the log had; what was
-     * begun before cannot commit any more. Returns when it is done.
+     * Runs a task while the gate is closed, no commit is in flight and the database is fully caught up. Earlier
+     * transactions can no longer commit. Blocks until the task is done.
      *
-     * @throws EngineException.NotCurrent if the database came to no rest in time; then it was not done
+     * @throws EngineException.NotCurrent if the database did not quiesce in time; the task did not run
      */
     public <T> T atRest(Resting.Use<T> use) {
         return resting.await(use, wake::release);
@@ -231,7 +230,7 @@ public final class Keeper implements AutoCloseable {
             failingSince = System.nanoTime();
         }
         if (failure == null || !Objects.equals(failure.getMessage(), e.getMessage())) {
-            tell(e); // once, for as long as it lasts
+            tell(e); // log each distinct failure once
         }
         failure = e;
         tenure.doubt();
@@ -260,10 +259,10 @@ public final class Keeper implements AutoCloseable {
         }
         telling.closed();
         if (!tenure.lasts()) {
-            lead.give(); // now: what still commits may wait a minute for an answer
+            lead.give(); // step down now: in-flight commits may block for a minute
         }
         gate.awaitQuiet();
-        tenure.doubt(); // what ended meanwhile may have seen it go
+        tenure.doubt(); // recheck: a commit that just ended may have lost its connection
         if (!tenure.lasts()) {
             standingBy = false;
             lead.give();
@@ -280,18 +279,18 @@ public final class Keeper implements AutoCloseable {
         standingBy = term.isEmpty() && gate.anotherLeads() && !isAheadOfLedger();
         boolean awaitsRelief = lead.awaitsRelief(term.isPresent());
         if (standingBy || term.isPresent() && !room) {
-            serving.countDown(); // without the gate, for reading
+            serving.countDown(); // serve reads with the gate closed
         } else if (term.isPresent() && !stopped && !awaitsRelief) {
             open(term.get());
         }
     }
 
-    /** As while a store that was lost is filled again: rows then name leaves that cannot be read here. */
+    /** True while a lost ledger store is being refilled; rows then refer to leaves that this node cannot read. */
     private boolean isAheadOfLedger() {
         return gate.held().below() > ledgerSize;
     }
 
-    /** Whether the disk has room for what is new; says so when that changes. */
+    /** Returns whether the disk has space for writes, and logs when that changes. */
     private boolean hasRoom() {
         boolean low = ledger.disk().isLow();
         if (low && !full) {
@@ -309,12 +308,15 @@ public final class Keeper implements AutoCloseable {
         return lead;
     }
 
-    /** Before this node stops, so that nobody has to wait for an election. */
+    /** Hands over leadership before shutdown, to avoid an election timeout. */
     public void giveLead() {
         lead.end();
     }
 
-    /** Waits until the database holds the first {@code size} leaves, or the time is over; tells whether it does. */
+    /**
+     * Waits until the database has applied the first {@code size} leaves; returns {@code false} on timeout or
+     * divergence.
+     */
     public boolean awaitHeld(long size, long millis) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (gate.held().below() < size && divergence == null && System.nanoTime() < end) {
@@ -378,8 +380,8 @@ public final class Keeper implements AutoCloseable {
     }
 
     /**
-     * Its thread ends by itself, between two groups of leaves, and is never interrupted: H2 closes its file for everybody
-     * when a thread that reads or writes it is.
+     * Lets the thread stop between batches of leaves. It is never interrupted, because H2 closes its shared file when a
+     * thread is interrupted during I/O.
      */
     @Override
     public void close() {

@@ -2,19 +2,19 @@ package org.chancery.engine.replay;
 
 import java.time.Duration;
 
-/** Tells a lack that lasts from one that a busy machine explains. Thread-safe. */
+/** Distinguishes a persistent outage from a short delay caused by load. Thread-safe. */
 final class Lack {
 
     private final long grace;
     private boolean lacking;
     private long since;
 
-    /** @param grace how long something may be missing before it counts */
+    /** @param grace the time after which unavailability counts as an outage */
     Lack(Duration grace) {
         this.grace = grace.toNanos();
     }
 
-    /** Notes whether it is missing now, and answers whether it has been since longer than the grace. */
+    /** Records the current state and returns whether the outage has exceeded the grace period. */
     synchronized boolean lasts(boolean missing) {
         long now = System.nanoTime();
         if (missing && !lacking) {

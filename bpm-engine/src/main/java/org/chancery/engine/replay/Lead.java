@@ -7,18 +7,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says to the other nodes whether this one's engine can act. A leader that cannot would refuse for everybody, so the lead
- * goes to one that can. On a single node there is nobody to tell. Thread-safe; no lock is held while the lead moves, which
- * may take seconds.
+ * Advertises to the cluster whether this node's engine can execute commands, and hands over leadership if it cannot,
+ * since such a leader would reject all writes. Has no effect on a standalone node. Thread-safe; no lock is held during
+ * a handover, which may take seconds.
  */
 final class Lead {
 
     private static final Logger LOG = LoggerFactory.getLogger(Lead.class);
 
-    /** How long a node that stands back and is elected all the same waits to be relieved, before it executes. */
+    /** The time that a yielding node, if elected anyway, waits for a handover before it executes commands. */
     static final Duration RELIEF = Duration.ofSeconds(3);
 
-    /** How long a node that got nothing recorded stays away from the lead. */
+    /** The time for which a node that could not commit stays ineligible. */
     private static final Duration PAUSE = Duration.ofSeconds(30);
 
     private static final long NONE = -1;
@@ -35,7 +35,7 @@ final class Lead {
         this.ledger = ledger;
     }
 
-    /** The engine is there: from now on this node may lead, as long as it can act. */
+    /** Called once the engine is ready. The node is then eligible to lead while it is healthy. */
     synchronized void begin() {
         begun = true;
         offer();
@@ -47,12 +47,12 @@ final class Lead {
         }
     }
 
-    /** Whether this node could record anything, were it to lead. */
+    /** Returns whether this node could commit records as leader. */
     synchronized boolean canAct() {
         return begun && able && !ledger.disk().isLow();
     }
 
-    /** Whether this node leaves the lead to others although it can act. The ledger moves it if one of them is ready. */
+    /** Sets whether this node prefers not to lead although it could. Leadership moves if another node is ready. */
     synchronized void standBack(boolean now) {
         if (standsBack != now) {
             standsBack = now;
@@ -61,9 +61,9 @@ final class Lead {
     }
 
     /**
-     * Whether the gate should stay closed for now, since the lead is about to move on. Not for long: nobody may take it.
+     * Returns whether the gate should stay closed for a pending handover. Times out, in case no node takes over.
      *
-     * @param elected whether this node leads the ledger
+     * @param elected whether this node is the ledger's leader
      */
     synchronized boolean awaitsRelief(boolean elected) {
         boolean unwilling = elected && standsBack;
@@ -71,7 +71,7 @@ final class Lead {
         return unwilling && !inVain;
     }
 
-    /** This node cannot act at present. */
+    /** Marks this node as unhealthy and hands over leadership. */
     void give() {
         synchronized (this) {
             if (!able) {
@@ -79,15 +79,15 @@ final class Lead {
             }
             able = false;
             if (!begun) {
-                return; // it never said that it could
+                return; // it was never advertised as eligible
             }
         }
         ledger.members().ifPresent(Lead::handOver);
     }
 
     /**
-     * The ledger did not say in time what became of a barrier. A leader whose own disk crawls still sends heartbeats, so
-     * nobody would depose it: the second time in a term it gives the lead away, and does not ask for it for a while.
+     * Handles a barrier with an unknown outcome. A leader with a slow disk still sends heartbeats and would never be
+     * replaced, so after the second timeout in a term it steps down for a cooldown period.
      */
     void unsettled(long term) {
         synchronized (this) {
@@ -105,13 +105,13 @@ final class Lead {
         give();
     }
 
-    /** A barrier was recorded. */
+    /** Clears the timeout state after a barrier is committed. */
     synchronized void settled() {
         unsettledIn = NONE;
         pauseEnds = System.nanoTime();
     }
 
-    /** It can again, as far as the caller knows. */
+    /** Makes this node eligible again, unless it is in the cooldown period. */
     synchronized void regain() {
         if (!able && System.nanoTime() - pauseEnds >= 0) {
             able = true;
@@ -119,7 +119,7 @@ final class Lead {
         }
     }
 
-    /** This node stops. */
+    /** Withdraws and hands over leadership on shutdown. */
     void end() {
         synchronized (this) {
             begun = false;
@@ -127,12 +127,12 @@ final class Lead {
         ledger.members().ifPresent(Lead::handOver);
     }
 
-    /** So that nobody has to wait for an election. */
+    /** Transfers leadership, to avoid an election timeout. */
     private static void handOver(Members members) {
         try {
             members.mayLead(false);
             members.handOver();
-        } catch (RuntimeException e) { // whatever it was, the others manage without
+        } catch (RuntimeException e) { // best effort: the other nodes can hold an election
             LOG.info("Leadership transfer failed; the other nodes will elect a leader: {}", e.getMessage());
         }
     }

@@ -12,7 +12,7 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 
-/** All that a leaf does to the rows of a database: its images, and the marks that say that the database holds it. */
+/** Decodes all row changes of a leaf: its row images, plus the markers that show it was applied. */
 final class LeafImages {
 
     private final Ledger ledger;
@@ -20,7 +20,7 @@ final class LeafImages {
     private final Table leaves;
     private final Table cases;
 
-    /** @param marks the tables of marks, as {@link Schema#marks} gives them */
+    /** @param marks the marker tables, from {@link Schema#marks} */
     LeafImages(Ledger ledger, Schema schema, List<Table> marks) {
         this.ledger = ledger;
         this.schema = schema;
@@ -35,7 +35,7 @@ final class LeafImages {
                 .orElseThrow();
     }
 
-    /** @throws Divergence if the leaf cannot be read here */
+    /** @throws Divergence if this node cannot read the leaf */
     List<RowImage> of(long index) {
         Leaf leaf = ledger.leaf(index);
         List<RowImage> images = new ArrayList<>();

@@ -18,16 +18,13 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 
-/**
- * Applies the leaves that a database does not hold, each in a transaction of its own together with its mark, in log
- * order. Applying what the database holds changes nothing.
- */
+/** Applies the leaves that a database lacks, in log order, each atomically with its marker. Idempotent. */
 final class LeafReplay {
 
     private static final int PAGE = 500;
     private static final long PAGE_BYTES = 8L * 1024 * 1024;
 
-    /** Leaves of a rebuild are committed together in groups: the marks make a repetition harmless. */
+    /** Leaves per transaction. The markers make a retry safe. */
     private static final int GROUP = 50;
 
     private final Ledger ledger;
@@ -44,9 +41,9 @@ final class LeafReplay {
     }
 
     /**
-     * Applies every missing leaf below {@code size}, or as many as it could before it was stopped.
+     * Applies every missing leaf below {@code size}, unless stopped earlier.
      *
-     * @return the tables that were touched; empty if nothing was missing
+     * @return the changed tables; empty if nothing was missing
      */
     Set<String> to(long size) throws SQLException {
         Set<String> touched = new HashSet<>();
@@ -61,12 +58,12 @@ final class LeafReplay {
         return touched;
     }
 
-    /** Leaves the rest after the page at hand, for good. Any thread may call it. */
+    /** Stops replay permanently after the current page. Thread-safe. */
     void stop() {
         stopped = true;
     }
 
-    /** Applies these leaves alone, to an empty database. */
+    /** Applies only these leaves, to an empty database. */
     void only(HeldLeaves leaves) throws SQLException {
         Set<String> touched = new HashSet<>();
         long size = Math.min(leaves.top(), ledger.head().size());
@@ -77,7 +74,7 @@ final class LeafReplay {
         }
     }
 
-    /** The next leaves, as many as memory may hold at once: a leaf may have megabytes. */
+    /** Reads the next leaves, bounded by count and bytes, since a leaf may be megabytes. */
     private List<Leaf> page(long from, long size) {
         List<Leaf> page = new ArrayList<>();
         long bytes = 0;
@@ -110,12 +107,12 @@ final class LeafReplay {
                 connection, leaves.getFirst().index(), leaves.getLast().index());
         for (Leaf leaf : leaves) {
             if (marked.contains(leaf.index())) {
-                continue; // its commit was reported as failed, and had succeeded
+                continue; // its commit succeeded although it was reported as failed
             }
             PublicPart part = PublicPart.of(leaf);
             Optional<PrivatePart> decoded = leaf.privatePart().length > 0 ? Optional.of(open(leaf)) : Optional.empty();
-            // First: a commit whose connection broke may still be on its way, and ends this attempt here, not as a
-            // divergence of its rows. The next attempt finds its mark.
+            // Marker first: a commit on a broken connection may still be in flight. The conflict then fails this
+            // attempt here, instead of looking like a divergence, and the retry finds the marker.
             LeafMarks.insert(
                     connection,
                     new Committed(leaf.id(), leaf.index(), leaf.term()),

@@ -27,24 +27,24 @@ import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
 
 /**
- * What every row is according to the ledger, after its first leaves: kept leaf by leaf from the row images alone, in a
- * file beside the database that never looks into it. With it the hash of this state.
+ * The expected content of every row, and its hash, derived only from the ledger's row images. It is stored in a file
+ * next to the database and never reads the database.
  *
- * <p>The file is a cache. What it says is believed if its hashes were sealed under the group's key for this ledger, and
- * its rows give them; otherwise it is made anew from the first leaf on. Thread-safe; whoever needs several answers about
- * one state holds its monitor.
+ * <p>The file is a cache. It is trusted only if its hashes are authenticated with this ledger's group key and its rows
+ * match them; otherwise it is rebuilt from the first leaf. Thread-safe; hold the monitor to make several consistent
+ * reads.
  */
 final class LedgerState implements AutoCloseable {
 
     /**
-     * A row as the ledger has it.
+     * A row according to the ledger.
      *
-     * @param id its key as bytes
-     * @param values of all columns; {@code null} if the ledger has no such row
+     * @param id the encoded key
+     * @param values the values of all columns; {@code null} if the ledger has no such row
      */
     record Row(byte[] id, Object[] key, Object[] values) {}
 
-    /** What is kept here is not what the ledger said: somebody wrote into the file. */
+    /** Thrown if the file was modified externally and no longer matches the ledger. */
     static final class Altered extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -53,15 +53,15 @@ final class LedgerState implements AutoCloseable {
         }
     }
 
-    /** Nodes that never rest at the same size meet at each multiple of this. */
+    /** Hashes are retained at multiples of this size, so busy nodes have common points to compare. */
     private static final int MEETING = 256;
 
     private static final int REMEMBERED = 32;
 
-    /** Rows that are handed over at once: one may have megabytes. */
+    /** Maximum bytes per page of rows, since one row may be megabytes. */
     private static final long PAGE_BYTES = 8L * 1024 * 1024;
 
-    /** Noted while the file is filled: it follows from no leaf. */
+    /** Saved while a snapshot is loading, to mark the file as incomplete. */
     private static final byte[] NOTHING = new byte[Long.BYTES];
 
     private final Ledger ledger;
@@ -69,7 +69,7 @@ final class LedgerState implements AutoCloseable {
     private final LeafImages images;
     private final StateFile file;
     private final SortedMap<String, HashedRows> tables = new TreeMap<>();
-    /** The newest last. Replaced as a whole, so that whoever asks need not wait. */
+    /** Newest last. Copy-on-write, so readers never block. */
     private volatile List<StateHash> states = List.of();
 
     private long size;
@@ -79,8 +79,8 @@ final class LedgerState implements AutoCloseable {
     private volatile boolean stopped;
 
     /**
-     * @param marks the tables of marks
-     * @param file where it is kept; in memory if there is none
+     * @param marks the leaf marker tables
+     * @param file the backing file; empty for an in-memory store
      */
     LedgerState(Ledger ledger, Schema schema, List<Table> marks, Optional<Path> file) {
         this.ledger = ledger;
@@ -95,7 +95,7 @@ final class LedgerState implements AutoCloseable {
         }
     }
 
-    /** The file in a folder. */
+    /** Returns the path of the state file in a directory. */
     static Path in(Path folder) {
         return folder.resolve("ledger-state.mv.db");
     }
@@ -114,7 +114,7 @@ final class LedgerState implements AutoCloseable {
             byte[] sealed = new byte[in.remaining()];
             in.get(sealed);
             if (!ledger.cipher().isNewest(sealed)) {
-                return false; // who was shut out since could have made it
+                return false; // a removed member could have forged it with the old key
             }
             ByteBuffer told =
                     ByteBuffer.wrap(ledger.cipher().open(ledger.leaf(leaves - 1).id(), sealed));
@@ -126,12 +126,12 @@ final class LedgerState implements AutoCloseable {
             return version.isPresent()
                     && tables.values().stream().allMatch(rows -> rows.goOn(version.getAsInt(), told))
                     && !told.hasRemaining();
-        } catch (RuntimeException unusable) { // whatever stands there
+        } catch (RuntimeException unusable) { // the file may contain anything
             return false;
         }
     }
 
-    /** Begins anew: the next leaf is the first. */
+    /** Clears the state, so that it is rebuilt from the first leaf. */
     synchronized void forget() {
         size = 0;
         saved = 0;
@@ -143,10 +143,9 @@ final class LedgerState implements AutoCloseable {
     }
 
     /**
-     * Hands over the state after each multiple of so many leaves, while it goes on. Of several that are passed at once only
-     * the last one.
+     * Publishes a frozen state at each multiple of the interval. When catching up, only the last one is published.
      *
-     * @param taker closes what it gets; must not wait
+     * @param taker must close each state and must not block
      */
     synchronized void freezeEach(long leaves, Consumer<FrozenState> taker) {
         every = leaves;
@@ -160,7 +159,7 @@ final class LedgerState implements AutoCloseable {
         return new FrozenState(hash(), ledger.leaf(size - 1).id(), schema.fingerprint(), rows, release);
     }
 
-    /** A member wrote these rows, and the ledger tells of others. */
+    /** Thrown if a member's snapshot does not match the hash in the ledger. */
     static final class Contradicted extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -169,19 +168,19 @@ final class LedgerState implements AutoCloseable {
         }
     }
 
-    /** Reads rows from elsewhere. */
+    /** Supplies the rows of a snapshot. */
     @FunctionalInterface
     interface Source {
         void read(Schema schema, SnapshotFile.Taker taker) throws IOException;
     }
 
     /**
-     * Takes all rows of a snapshot in place of its own.
+     * Replaces all rows with those of a snapshot. On failure, the state is reset.
      *
-     * @param leaves from which they follow
-     * @param total hash that they must have, {@link StateHash#total}
-     * @throws Contradicted if they have another one; the state then begins anew
-     * @throws IOException if they cannot be read; likewise
+     * @param leaves the ledger size that the snapshot represents
+     * @param total the expected {@link StateHash#total}
+     * @throws Contradicted if the hash differs
+     * @throws IOException if the rows cannot be read
      */
     synchronized void become(long leaves, String total, Source source) throws IOException {
         forget();
@@ -219,27 +218,27 @@ final class LedgerState implements AutoCloseable {
         }
     }
 
-    /** How many leaves the state follows from. */
+    /** Returns the number of applied leaves. */
     synchronized long size() {
         return size;
     }
 
-    /** What a leaf does to rows. */
+    /** Returns the row changes of a leaf. */
     List<RowImage> images(long leaf) {
         return images.of(leaf);
     }
 
     /**
-     * Applies the next leaves until there are {@code wanted}, or all that the ledger has.
+     * Applies leaves up to the target size or the end of the ledger.
      *
-     * @throws IllegalStateException if this is stopped before
-     * @throws Divergence if a leaf cannot be read here
-     * @throws Altered if a leaf does not follow from those before
+     * @throws IllegalStateException if stopped first
+     * @throws Divergence if this node cannot read a leaf
+     * @throws Altered if a leaf does not apply to the current state
      */
     void to(long wanted) {
         long last = Math.min(wanted, ledger.head().size());
         while (next(last)) {
-            // one leaf at a time, so that others come in between
+            // release the lock after each leaf
         }
     }
 
@@ -257,7 +256,7 @@ final class LedgerState implements AutoCloseable {
         if (size % MEETING == 0) {
             remember();
         }
-        if (size % every == 0 && ledger.head().size() < size + every) { // or the next one would be out of date at once
+        if (size % every == 0 && ledger.head().size() < size + every) { // skip a snapshot that would be superseded immediately
             reached.accept(freeze());
         }
         if (file.isFull()) {
@@ -286,15 +285,15 @@ final class LedgerState implements AutoCloseable {
         rows.put(key, before, RowBytes.key(table, RowBytes.keyOf(table, values)), RowBytes.of(table, values));
     }
 
-    /** All tables that the ledger determines, the marks among them, in alphabetical order. */
+    /** Returns all tables derived from the ledger, including the marker tables, in alphabetical order. */
     List<Table> tables() {
         return tables.values().stream().map(rows -> rows.table).toList();
     }
 
     /**
-     * The next rows of a table, at most {@code most}, and no more than memory may hold at once; none at its end.
+     * Returns the next page of a table, bounded by count and bytes; empty at the end.
      *
-     * @param after key of the last one before; empty from the first on
+     * @param after the last key of the previous page; empty for the first page
      */
     synchronized List<Row> next(Table table, Optional<byte[]> after, int most) {
         MVMap<byte[], byte[]> map = tables.get(table.name()).map;
@@ -324,11 +323,11 @@ final class LedgerState implements AutoCloseable {
     }
 
     /**
-     * Whether rows are those of a table.
+     * Returns whether a set of rows equals the table.
      *
-     * @param rows their hash, which is used up
-     * @param number of them: 65,536 copies of a row add nothing to a hash
-     * @param except keys of those that were left out of it
+     * @param rows their hash, which this call modifies
+     * @param number their count, needed because 65,536 copies of a row leave the hash unchanged
+     * @param except the keys of rows left out of the hash
      */
     synchronized boolean has(Table table, SetHash rows, long number, Set<ByteBuffer> except) {
         HashedRows own = tables.get(table.name());
@@ -341,10 +340,10 @@ final class LedgerState implements AutoCloseable {
     }
 
     /**
-     * Reads a whole table and holds it against its hash, which stands in memory: others can write the file. To be called
-     * before anything rests on a difference.
+     * Verifies a whole table against its in-memory hash, since the file can be modified externally. Must be called
+     * before acting on a difference.
      *
-     * @throws Altered if its rows are not those that the ledger gave
+     * @throws Altered if the rows do not match
      */
     synchronized void requireSound(String table) {
         if (!tables.get(table).isSound()) {
@@ -352,7 +351,7 @@ final class LedgerState implements AutoCloseable {
         }
     }
 
-    /** Remembers the present state's hash for whoever compares with another node at this size. */
+    /** Retains the current hash for comparison with other nodes at this size. */
     synchronized void remember() {
         if (states.isEmpty() || states.getLast().size() != size) {
             List<StateHash> next = new ArrayList<>(states);
@@ -361,7 +360,7 @@ final class LedgerState implements AutoCloseable {
         }
     }
 
-    /** The states that are remembered, the newest last. Never waits. */
+    /** Returns the retained hashes, newest last. Never blocks. */
     List<StateHash> states() {
         return states;
     }
@@ -376,7 +375,7 @@ final class LedgerState implements AutoCloseable {
         return new StateHash(size, hashes);
     }
 
-    /** Saves what is new, so that the next start goes on from here. */
+    /** Persists changes, so that the next start resumes from here. */
     synchronized void save() {
         if (size == saved || !file.isPersistent()) {
             return;
@@ -392,12 +391,15 @@ final class LedgerState implements AutoCloseable {
         saved = size;
     }
 
-    /** Whether its file was closed, by a write that failed or by {@link #close}; another one goes on from what was saved. */
+    /**
+     * Returns whether the file was closed by a failed write or {@link #close}. A new instance resumes from the last
+     * save.
+     */
     boolean isLost() {
         return file.isLost();
     }
 
-    /** Ends {@link #to}; any thread may call it. */
+    /** Aborts {@link #to}. Thread-safe. */
     void stop() {
         stopped = true;
     }

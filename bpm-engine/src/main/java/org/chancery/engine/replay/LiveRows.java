@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import org.chancery.engine.image.RowBytes;
 import org.chancery.engine.image.Table;
 
-/** Reads rows of a live database by their keys: what order it keeps them in does not matter. */
+/** Reads rows of a live database by key, independent of the database's sort order. */
 final class LiveRows {
 
-    /** Keys that one statement asks for. */
+    /** Maximum number of keys per query. */
     private static final int AT_ONCE = 100;
 
     private LiveRows() {}
 
-    /** Values of all columns by {@link RowBytes#key}; rows that are not there are left out. */
+    /** Returns the values of all columns by {@link RowBytes#key}. Missing rows are omitted. */
     static Map<ByteBuffer, Object[]> of(Connection connection, Table table, List<Object[]> keys) throws SQLException {
         Map<ByteBuffer, Object[]> found = new HashMap<>();
         if (keys.isEmpty()) {
@@ -45,7 +45,7 @@ final class LiveRows {
                         + Stream.generate(() -> "?").limit(atOnce).collect(Collectors.joining(", ")) + ")";
     }
 
-    /** The last statement asks for its last key several times. */
+    /** The last batch is padded by repeating its last key. */
     private static void bind(PreparedStatement query, Table table, List<Object[]> keys, int from, int atOnce)
             throws SQLException {
         int next = 1;

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.chancery.engine.image.Schema;
 
-/** Which of the engine's tables and columns a database really has, names in upper case; views are none. */
+/** The engine tables and columns that actually exist in a database, in upper case. Views are excluded. */
 final class LiveTables {
 
     private static final String TABLES = "select table_name from information_schema.tables"
             + " where table_schema = current_schema and table_type = 'BASE TABLE'";
 
-    /** Not joined with the tables: H2 would make all columns anew for each of them. */
+    /** Not joined with the tables, because H2 would regenerate all columns for each table. */
     private static final String COLUMNS =
             "select table_name, column_name from information_schema.columns where table_schema = current_schema";
 
@@ -61,12 +61,12 @@ final class LiveTables {
         return columns.containsKey(table);
     }
 
-    /** The columns of a table; none if there is no such table. */
+    /** Returns the columns of a table; empty if it does not exist. */
     Set<String> columns(String table) {
         return columns.getOrDefault(table, Set.of());
     }
 
-    /** A table that only one of the two has, or whose columns have other names there. */
+    /** Returns a table that exists in only one schema or has different column names. */
     Optional<String> differsFrom(LiveTables others) {
         Set<String> all = new TreeSet<>(names());
         all.addAll(others.names());

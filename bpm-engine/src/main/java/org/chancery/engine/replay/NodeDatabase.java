@@ -14,7 +14,7 @@ import org.chancery.engine.h2.H2Folder;
 import org.chancery.engine.h2.H2Pool;
 import org.chancery.ledger.LedgerException;
 
-/** Opens a node's database, on H2 or PostgreSQL. Its commits wait for no disk: what it loses is replayed from the ledger. */
+/** Opens a node's H2 or PostgreSQL database. Commits are not synced to disk; lost ones are replayed from the ledger. */
 public final class NodeDatabase {
 
     private static final Duration RETURNING = Duration.ofSeconds(10);
@@ -22,7 +22,7 @@ public final class NodeDatabase {
 
     private NodeDatabase() {}
 
-    /** Opens the database, moving aside an H2 database that does not open. */
+    /** Opens the database. An H2 database that cannot be opened is moved aside. */
     public static HikariDataSource open(EngineConfig.Database where) {
         return switch (where) {
             case EngineConfig.Database.H2 h2 -> H2Pool.open(h2.folder());
@@ -45,16 +45,16 @@ public final class NodeDatabase {
     }
 
     private static EngineConfig.Database.Unusable unusable(EngineConfig.Database.Postgres where, Exception why) {
-        String clause = String.valueOf(why.getMessage()).replaceFirst("\\.$", ""); // the driver ends some so, not all
+        String clause = String.valueOf(why.getMessage()).replaceFirst("\\.$", ""); // only some driver messages end with a full stop
         return new EngineConfig.Database.Unusable(
                 "The database " + where.url() + " cannot be used: " + clause + ". Nothing was started or changed.",
                 why);
     }
 
-    /** A database that is ready for its gate, and the gate, still closed. */
+    /** A prepared database and its gate, which is still closed. */
     public record Ready(HikariDataSource database, Gate gate) {}
 
-    /** Makes a gate on an opened database. */
+    /** Creates the gate for an open database. */
     @FunctionalInterface
     public interface Preparation {
         Gate of(DataSource opened) throws SQLException, InterruptedException;
@@ -82,7 +82,7 @@ public final class NodeDatabase {
         }
     }
 
-    /** Leaves no open database behind, however it ends. */
+    /** Closes the database again on any failure. */
     private static Ready ready(EngineConfig.Database where, Preparation preparation) throws SQLException {
         HikariDataSource database = open(where);
         boolean made = false;
@@ -102,7 +102,7 @@ public final class NodeDatabase {
         }
     }
 
-    /** Closes the database once its connections are back. Closing it again does nothing. */
+    /** Closes the database after its connections are returned. Idempotent. */
     public static void close(HikariDataSource database) {
         if (!database.isClosed()) {
             awaitReturned(database);
@@ -110,7 +110,7 @@ public final class NodeDatabase {
         }
     }
 
-    /** Whoever reads still may finish. */
+    /** Lets active readers finish. */
     private static void awaitReturned(HikariDataSource database) {
         long end = System.nanoTime() + RETURNING.toNanos();
         try {

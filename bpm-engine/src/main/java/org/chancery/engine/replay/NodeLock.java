@@ -10,19 +10,21 @@ import java.sql.Statement;
 import java.util.zip.CRC32;
 
 /**
- * Gives a PostgreSQL database to one node: advisory locks of a session of its own, which the server takes back when that
- * session ends, however it ends. Each connection that works there holds a lock too, so the database is free only when
- * nothing of the last node, or of this one before it lost its session, can still commit.
+ * Gives one node exclusive use of a PostgreSQL database, through advisory locks on a dedicated session. The server
+ * releases them when the session ends. Every pooled connection also holds a shared lock, so the database can be
+ * acquired only when no connection of the previous holder can still commit.
  *
- * <p>What a server that crashed had not written yet is gone ({@code synchronous_commit} is off), so a connection made
- * after that must not be used before its marks were read anew. It is told by a third lock, whose number is drawn anew
- * each time: where nobody holds that one, the session has ended or the server is another.
+ * <p>A server crash loses unflushed commits ({@code synchronous_commit} is off), so new connections must not be used
+ * until the leaf markers are reloaded. A third lock with a random number detects this: if it is free, the session has
+ * ended or the server has changed.
  *
- * <p>Thread-safe. A pooler that shares sessions between transactions breaks all of this.
+ * <p>Thread-safe. Incompatible with transaction-level connection poolers.
  */
 final class NodeLock implements AutoCloseable {
 
-    /** Advisory locks are numbers: these four letters, mixed with a further shard's schema, then which one. */
+    /**
+     * The first advisory lock key: ASCII "CHNC", mixed with the shard's schema name. The second key selects the lock.
+     */
     private static final int CHNC = 1128812099;
 
     private static final int NODE = 1;
@@ -37,13 +39,13 @@ final class NodeLock implements AutoCloseable {
         Connection connect() throws SQLException;
     }
 
-    /** Looks at the database, in a transaction, before anybody else of this node may. */
+    /** Inspects the database in a transaction, before any other connection of this node is admitted. */
     @FunctionalInterface
     interface First {
         void look(Connection session) throws SQLException;
     }
 
-    /** Another node has the database, or connections of a session that ended still work there. */
+    /** Thrown if another node holds the database, or connections of an ended session are still open. */
     static final class Taken extends SQLException {
         private static final long serialVersionUID = 1;
 
@@ -70,10 +72,10 @@ final class NodeLock implements AutoCloseable {
     }
 
     /**
-     * Takes the database, which no connection of this node may be using, or waits for it for five seconds.
+     * Acquires the database, waiting up to five seconds. This node must have no open connections to it.
      *
-     * @param first done before other connections are admitted; if it fails, the database was not taken
-     * @throws Taken if others had it all that time
+     * @param first runs before other connections are admitted; if it fails, the lock is released
+     * @throws Taken if the wait times out
      */
     synchronized void take(First first) throws SQLException {
         close();
@@ -102,7 +104,7 @@ final class NodeLock implements AutoCloseable {
         }
     }
 
-    /** Whether the session that holds the locks still answers; once it does not, the database has to be taken again. */
+    /** Returns whether the locking session is still alive. If not, the lock must be acquired again. */
     synchronized boolean isHeld() throws SQLException {
         if (taken && !session.isValid(ANSWER_SECONDS)) {
             close();
@@ -110,7 +112,7 @@ final class NodeLock implements AutoCloseable {
         return taken;
     }
 
-    /** Waits a while for the database to be taken again, so that whoever wants to work there goes on at once. */
+    /** Waits for the lock to be reacquired, so that callers resume immediately. */
     void awaitTaken(long millis) throws SQLException {
         if (!taken) {
             rest(millis);
@@ -130,7 +132,7 @@ final class NodeLock implements AutoCloseable {
         }
     }
 
-    /** Whether a new connection reached the server on which this node holds its locks; it may work there then. */
+    /** Admits a new connection if it reached the server on which this node holds its locks. */
     boolean admits(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("select pg_try_advisory_lock_shared" + lock(schema, WORK)
@@ -141,8 +143,8 @@ final class NodeLock implements AutoCloseable {
     }
 
     /**
-     * Whether some node has the database that a connection leads to, and keeps it for five seconds: the server ends the
-     * sessions of a node a moment after the node has.
+     * Returns whether a node holds the database. Waits five seconds, because the server ends a stopped node's sessions
+     * with a short delay.
      */
     static boolean isTaken(Connection connection, String schema) throws SQLException {
         try (Statement statement = connection.createStatement()) {

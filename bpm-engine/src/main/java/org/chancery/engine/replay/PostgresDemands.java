@@ -10,21 +10,23 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.h2.H2Pool;
 
-/** What a PostgreSQL database must be to serve a node. Whoever named another one is told before anything is changed. */
+/** Checks that a PostgreSQL database is suitable for a node, before anything is changed. */
 final class PostgresDemands {
 
-    /** PostgreSQL tells its version as a number: 150004 is 15.4. */
+    /** PostgreSQL reports its version as a number: 150004 is 15.4. */
     private static final int OLDEST = 15;
 
     private static final int MAJOR = 10_000;
     private static final String UTF8 = "UTF8";
 
-    /** The tables as the scripts make them, by version; asked for once a database has some. */
+    /** The tables that the scripts create, by version. Computed only if a database already has tables. */
     private static final Map<Integer, LiveTables> OURS = new ConcurrentHashMap<>();
 
     private PostgresDemands() {}
 
-    /** @throws SQLException if the database will not do; its message tells why and what to do, without a full stop */
+    /**
+     * @throws SQLException if the database is unsuitable; the message gives the reason and remedy, without a full stop
+     */
     static void require(Connection connection) throws SQLException {
         Optional<String> unfit = Server.of(connection).unfit();
         if (unfit.isEmpty()) {
@@ -35,7 +37,7 @@ final class PostgresDemands {
         }
     }
 
-    /** @param standby whether it follows another server, and cannot be written */
+    /** @param standby whether the server is a read-only replica */
     record Server(int version, String encoding, boolean standby) {
 
         static Server of(Connection connection) throws SQLException {
@@ -47,7 +49,7 @@ final class PostgresDemands {
             }
         }
 
-        /** Why it will not do, if it will not. */
+        /** Returns the reason if the server is unsuitable. */
         Optional<String> unfit() {
             if (version < OLDEST * MAJOR) {
                 return Optional.of("its server is PostgreSQL " + version / MAJOR + "; use version " + OLDEST
@@ -62,7 +64,7 @@ final class PostgresDemands {
         }
     }
 
-    /** Tables of other names may be there: nobody here reads them. */
+    /** Tables with unrelated names are ignored. */
     private static Optional<String> unfitTables(Connection connection) throws SQLException {
         LiveTables found = LiveTables.load(connection);
         if (found.isEmpty()) {

@@ -13,24 +13,24 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The connections of a node to its PostgreSQL database, which it has to itself ({@link NodeLock}). */
+/** The connection pool for a node's PostgreSQL database, which it uses exclusively ({@link NodeLock}). */
 final class PostgresPool extends HikariDataSource {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresPool.class);
 
     /**
-     * Commits wait for no disk, since the ledger is the log. A session whose client's machine is gone ends within half a
-     * minute, so that its locks do not keep the next node out. Who waits for a row gives up as on H2.
+     * Commits are asynchronous, since the ledger is the redo log. Keepalives end a dead client's session within half a
+     * minute, which frees its locks for the next node. The lock timeout matches H2's.
      */
     private static final String SESSION = "-c synchronous_commit=off -c lock_timeout=10000 -c tcp_keepalives_idle=10"
             + " -c tcp_keepalives_interval=5 -c tcp_keepalives_count=3";
 
-    /** For one answer of the server, which may have to read a large table first. */
+    /** Long enough for a query that scans a large table. */
     private static final int ANSWER_SECONDS = 60;
 
     private static final int CONNECTIONS = 24;
     private static final long CONNECTION_MILLIS = 10_000;
-    /** A server that is restarted is back by then, and whoever asked noticed no more than a wait. */
+    /** Long enough for a server restart, so that callers see only a delay. */
     private static final long AWAY_MILLIS = 3_000;
 
     private static final long START_SECONDS = 30;
@@ -44,10 +44,10 @@ final class PostgresPool extends HikariDataSource {
     }
 
     /**
-     * Takes the database for this node and opens it; waits half a minute for a server that is starting.
+     * Locks and opens the database. Waits up to 30 seconds for a server that is starting.
      *
-     * @throws NodeLock.Taken if another node has it
-     * @throws SQLException if it cannot be opened, or will not do ({@link PostgresDemands})
+     * @throws NodeLock.Taken if another node uses it
+     * @throws SQLException if it cannot be opened or is unsuitable ({@link PostgresDemands})
      */
     static PostgresPool open(EngineConfig.Database.Postgres where) throws SQLException {
         Source source = new Source(where);
@@ -68,7 +68,7 @@ final class PostgresPool extends HikariDataSource {
         }
     }
 
-    /** Only one that is missing: an operator may have made it for a user who may make none. */
+    /** An operator may have created the schema for a user who lacks that privilege. */
     private static void makeSchema(Connection connection, String schema) throws SQLException {
         if (!schema.isEmpty() && connection.getSchema() == null) {
             try (Statement statement = connection.createStatement()) {
@@ -116,22 +116,22 @@ final class PostgresPool extends HikariDataSource {
         return config;
     }
 
-    /** Where the database is known to be away, nobody waits for it as long as for a connection on a busy day. */
+    /** Fails sooner than the pool timeout if the database is known to be down. */
     @Override
     public Connection getConnection() throws SQLException {
         lock.awaitTaken(AWAY_MILLIS);
         return super.getConnection();
     }
 
-    /** Whether this node has had the database without a break; false for good until it is taken again. */
+    /** Returns whether the lock has been held continuously. Stays {@code false} until it is reacquired. */
     boolean isOurs() throws SQLException {
         return lock.isHeld();
     }
 
     /**
-     * Takes the database again after a break. Connections of before are closed as soon as they are given back.
+     * Reacquires the lock after an outage. Old connections are closed when they are returned.
      *
-     * @param first done before anybody gets a new one
+     * @param first runs before any new connection is handed out
      */
     void takeAgain(NodeLock.First first) throws SQLException {
         getHikariPoolMXBean().softEvictConnections();
@@ -148,7 +148,7 @@ final class PostgresPool extends HikariDataSource {
         }
     }
 
-    /** Makes the pool's connections. What the operator's address says stands, but for what our promises rest on. */
+    /** Creates the pool's connections. Settings in the JDBC URL apply, except those that correctness depends on. */
     private static final class Source extends PGSimpleDataSource {
 
         private static final long serialVersionUID = 1;
@@ -162,12 +162,12 @@ final class PostgresPool extends HikariDataSource {
             setPassword(where.password());
             setApplicationName("chancery");
             setTcpKeepAlive(true);
-            setLogServerErrorDetail(false); // it quotes rows
+            setLogServerErrorDetail(false); // error details quote row data
             if (getSocketTimeout() == 0) {
                 setSocketTimeout(ANSWER_SECONDS);
             }
             setOptions(SESSION);
-            setReWriteBatchedInserts(false); // it hides which statement of a batch found its row
+            setReWriteBatchedInserts(false); // rewriting loses the update count of each statement
         }
 
         @Override

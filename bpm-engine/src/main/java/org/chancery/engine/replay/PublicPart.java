@@ -7,7 +7,7 @@ import org.chancery.engine.gate.Records;
 import org.chancery.engine.image.SchemaVersions;
 import org.chancery.ledger.Leaf;
 
-/** What replay needs to know of a record's public part. */
+/** The fields of a record's public part that replay needs. */
 record PublicPart(String kind) {
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -8,7 +8,7 @@ import org.chancery.engine.h2.H2Pool;
 import org.chancery.engine.image.Schema;
 import org.chancery.ledger.Ledger;
 
-/** The state as the ledger alone gives it, in a scratch database that is gone when this is closed. */
+/** A scratch database rebuilt from the ledger alone. It is discarded on close. */
 final class Rebuilt implements AutoCloseable {
 
     private final HikariDataSource scratch;
@@ -26,7 +26,7 @@ final class Rebuilt implements AutoCloseable {
     /**
      * Replays these leaves, as far as the ledger has them.
      *
-     * @throws Divergence if these leaves do not follow from each other
+     * @throws Divergence if a leaf does not apply to the preceding state
      */
     static Rebuilt of(Ledger ledger, HeldLeaves leaves) {
         HikariDataSource scratch = H2Pool.scratch();
@@ -51,7 +51,7 @@ final class Rebuilt implements AutoCloseable {
         return schema;
     }
 
-    /** Closes its connections too, and with the last of them the database ends. */
+    /** Closes all connections, which discards the database. */
     @Override
     public void close() {
         scratch.close();

@@ -12,8 +12,8 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * What the ledger tells of the state after so many leaves: the first transition {@link StateHash#RECORDED} with this size.
- * It goes on looking where it stopped. Not for several threads at once.
+ * Finds the state hash recorded for a ledger size: the first {@link StateHash#RECORDED} transition with that size. Each
+ * call resumes the scan. Not thread-safe.
  */
 final class RecordedState {
 
@@ -23,7 +23,10 @@ final class RecordedState {
     private static final long STANDING_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOOK_AGAIN_MILLIS = 50;
 
-    /** @param node that recorded it @param total {@link StateHash#total} */
+    /**
+     * @param node the node that recorded it
+     * @param total {@link StateHash#total}
+     */
     record Told(String node, String total) {}
 
     private final Ledger ledger;
@@ -34,10 +37,10 @@ final class RecordedState {
     RecordedState(Ledger ledger, long size) {
         this.ledger = ledger;
         this.size = size;
-        this.next = size; // it cannot be told of before
+        this.next = size; // it cannot have been recorded earlier
     }
 
-    /** As far as this node has the ledger by now. */
+    /** Scans up to the end of the local ledger. */
     Optional<Told> find() {
         while (told.isEmpty() && next < ledger.head().size()) {
             List<Leaf> page = ledger.leaves(next, next + PAGE);
@@ -53,9 +56,9 @@ final class RecordedState {
     }
 
     /**
-     * Waits as long as this node's copy of the ledger grows, and has fewer than {@code end} leaves.
+     * Waits for the hash while the local ledger is growing and has fewer than {@code end} leaves.
      *
-     * @param latest {@link System#nanoTime} at which it gives up in any case
+     * @param latest the absolute deadline, as {@link System#nanoTime}
      */
     Optional<Told> await(long end, long latest) throws InterruptedException {
         long seen = -1;
@@ -92,7 +95,7 @@ final class RecordedState {
         }
     }
 
-    /** Most records are of something else, and need not be parsed. */
+    /** A byte search that avoids parsing unrelated records. */
     private static boolean contains(byte[] record) {
         for (int at = 0; at + TYPE.length <= record.length; at++) {
             int same = 0;

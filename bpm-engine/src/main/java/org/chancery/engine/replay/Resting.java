@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.chancery.engine.EngineException;
 
-/** What waits for a moment at which the database rests. */
+/** Queues tasks until the database has no commits in flight. */
 public final class Resting {
 
     private static final long PATIENCE_SECONDS = 30;
 
     private final Queue<Waiting<?>> waiting = new ConcurrentLinkedQueue<>();
 
-    /** Needs the database for itself. */
+    /** A task that needs exclusive access to the database. */
     @FunctionalInterface
     public interface Use<T> {
         T run() throws SQLException;
@@ -37,14 +37,14 @@ public final class Resting {
         return waiting.isEmpty();
     }
 
-    /** Now it rests. */
+    /** Runs the queued tasks. The database must be quiesced. */
     void use() {
         for (Waiting<?> next = waiting.poll(); next != null; next = waiting.poll()) {
             next.run();
         }
     }
 
-    /** @param wake whoever brings the database to rest */
+    /** @param wake wakes the thread that quiesces the database */
     <T> T await(Use<T> use, Runnable wake) {
         Waiting<T> mine = new Waiting<>(use, new CompletableFuture<>());
         waiting.add(mine);
@@ -65,7 +65,7 @@ public final class Resting {
         }
     }
 
-    /** It has begun, and ends. */
+    /** Waits for a task that has already started. */
     private static <T> T joined(CompletableFuture<T> done) {
         try {
             return done.join();

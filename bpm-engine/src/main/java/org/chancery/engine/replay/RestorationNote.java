@@ -11,7 +11,7 @@ import org.chancery.engine.Restoration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What was restored while the node did not run, and the ledger has yet to tell of: it does when the node runs again. */
+/** Stores an offline row restoration until the node runs again and records it in the ledger. */
 public final class RestorationNote {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestorationNote.class);
@@ -19,12 +19,12 @@ public final class RestorationNote {
 
     private final Path file;
 
-    /** @param folder in which the node keeps what belongs to its database */
+    /** @param folder the node's state directory */
     public RestorationNote(Path folder) {
         this.file = folder.resolve("restored.json");
     }
 
-    /** @return whether there is none: then a further one may be written */
+    /** @return whether nothing is pending, so that another restoration may be written */
     boolean isTold() {
         return Files.notExists(file);
     }
@@ -39,7 +39,7 @@ public final class RestorationNote {
         }
     }
 
-    /** Has it told, and forgets it then. A refusal leaves it for the next time. */
+    /** Records the pending restoration and deletes the file. If recording is rejected, the next call retries. */
     public void tell(Teller teller) {
         if (isTold()) {
             return;
@@ -63,7 +63,7 @@ public final class RestorationNote {
         }
     }
 
-    /** Has the ledger tell of it, once. */
+    /** Records a restoration in the ledger. Idempotent. */
     @FunctionalInterface
     public interface Teller {
         void tell(Restoration what);

@@ -20,15 +20,15 @@ import org.chancery.engine.image.Schema;
 import org.chancery.engine.image.Table;
 
 /**
- * Puts the rows of the ledger's state in the place of all that a database holds. The mark of the first leaf comes last, so
- * that a database in which only some of them arrived is known as one that holds nothing.
+ * Replaces the content of a database with the rows of the ledger state. The first leaf's marker is written last, so a
+ * partly loaded database is treated as empty.
  */
 final class RowLoad {
 
     private static final int PAGE = 1_000;
     private static final String MARKS = "CH_LEAF";
 
-    /** Connections of the pool that H2 may have at most: several tables are filled at once. */
+    /** Maximum number of tables loaded in parallel on H2, each with a pooled connection. */
     private static final int MOST_AT_ONCE = 8;
 
     private final DataSource database;
@@ -38,22 +38,22 @@ final class RowLoad {
     private final boolean inParts;
 
     /**
-     * @param database that nobody else uses at present
-     * @param connection to it
+     * @param database a database that is not in use
+     * @param connection a connection to it
      */
     RowLoad(DataSource database, Connection connection, Schema schema, LedgerState state) throws SQLException {
         this.database = database;
         this.connection = connection;
         this.schema = schema;
         this.state = state;
-        // H2 keeps in memory what a transaction may have to take back; PostgreSQL brings its constraints back with it
+        // H2 holds its undo log in memory; PostgreSQL needs one transaction so that a rollback restores constraints
         this.inParts = !ForeignKeys.areTransactional(connection);
     }
 
     /**
-     * Leaves the database empty if it fails, or as it was.
+     * Loads the rows. On failure, the database is left empty or unchanged.
      *
-     * @return how many rows there are
+     * @return the number of rows
      */
     long load() throws SQLException {
         boolean whole = false;
@@ -94,7 +94,7 @@ final class RowLoad {
         return state.tables().stream().mapToLong(state::count).sum();
     }
 
-    /** On threads of their own, which nobody interrupts: H2 would close its file. */
+    /** Uses dedicated threads that are never interrupted, because H2 would close its file. */
     private void loadAtOnce(Queue<Table> tables) throws SQLException {
         int threads = Math.min(MOST_AT_ONCE, Runtime.getRuntime().availableProcessors());
         List<CompletableFuture<Void>> ends = Stream.generate(() -> CompletableFuture.runAsync(

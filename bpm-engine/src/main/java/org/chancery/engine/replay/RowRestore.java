@@ -12,24 +12,24 @@ import org.chancery.engine.image.RowImage.Change;
 import org.chancery.engine.image.Table;
 
 /**
- * Makes live rows what the ledger says, beside the gate, as replay does. Rows may need each other (foreign keys, unique
- * columns), so what the database refuses is tried again once others are right.
+ * Restores live rows from the ledger state, bypassing the gate as replay does. Rows may depend on each other (foreign
+ * keys, unique columns), so rejected rows are retried after others are restored.
  */
 final class RowRestore {
 
-    /** SQL states: H2 and PostgreSQL gave up waiting for a lock. */
+    /** The SQL states for a lock timeout on H2 and PostgreSQL. */
     private static final Set<String> LOCKED = Set.of("HYT00", "55P03");
 
     private final Connection connection;
     private final LedgerState ledger;
 
-    /** @param connection of a database that holds exactly the leaves that the state follows from */
+    /** @param connection a connection to a database that has applied exactly the state's leaves */
     RowRestore(Connection connection, LedgerState ledger) {
         this.connection = connection;
         this.ledger = ledger;
     }
 
-    /** @return those that are right now; where somebody keeps rows locked, nobody waits for more than one of them */
+    /** @return the restored rows; stops at the first lock timeout */
     List<WrongRow> restore(List<WrongRow> rows) throws SQLException {
         List<WrongRow> left = new ArrayList<>(rows);
         List<WrongRow> restored = new ArrayList<>();

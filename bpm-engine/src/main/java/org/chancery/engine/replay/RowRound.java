@@ -19,9 +19,9 @@ import org.chancery.engine.image.SetHash;
 import org.chancery.engine.image.Table;
 
 /**
- * Compares all live rows with the ledger's once. A table is read from end to end and hashed. Only if the hash is not the
- * ledger's are the rows searched, a few hundred at a time: those that the ledger has are looked up by their keys, then all
- * keys are read. What differs is looked at a second time, at a later moment, before anybody is told.
+ * One comparison of all live rows with the ledger state. Each table is scanned and hashed. Only if the hash differs are
+ * rows compared, a few hundred at a time: first the expected rows by key, then all live keys. Each difference is
+ * confirmed in a later snapshot before it is reported.
  */
 final class RowRound {
 
@@ -42,7 +42,7 @@ final class RowRound {
     private long count;
     private boolean searching;
     private boolean suspicious;
-    /** The table at hand could not be read once. */
+    /** Whether reading the current table has already failed once. */
     private boolean failed;
 
     private long rows;
@@ -54,10 +54,10 @@ final class RowRound {
     }
 
     /**
-     * Compares the next rows.
+     * Performs the next step.
      *
-     * @return whether there are more
-     * @throws LedgerState.Altered if a difference is none, because what is kept of the ledger was altered
+     * @return whether there are more steps
+     * @throws LedgerState.Altered if a difference is caused by a modified state file
      */
     boolean next() throws SQLException {
         if (!begun) {
@@ -77,7 +77,7 @@ final class RowRound {
         if (searching) {
             if (!slice(table)) {
                 others(table);
-                if (!suspicious && !hashFits(table)) { // each row is right, and one of them is there twice
+                if (!suspicious && !hashFits(table)) { // every row matches, so one must be duplicated
                     ledger.requireSound(table.name());
                     shapes.add(whole(table, "(other rows)"));
                 }
@@ -113,7 +113,7 @@ final class RowRound {
         return ledger.has(table, live, number.sum(), except);
     }
 
-    /** Whether the table at hand is known to differ, and its rows are still to be named. */
+    /** Returns whether the current table's hash differs and the rows are still being identified. */
     boolean isSearching() {
         return searching;
     }
@@ -126,7 +126,7 @@ final class RowRound {
         failed = false;
     }
 
-    /** A column that holds what its kind cannot hides no other table. Anything else that fails is no finding. */
+    /** Reports a table with unreadable values as a finding and continues. Other failures are rethrown. */
     private void unreadable(SQLException e) throws SQLException {
         String state = String.valueOf(e.getSQLState());
         if (!state.startsWith(DATA) && !state.startsWith(ACCESS)) {
@@ -140,7 +140,7 @@ final class RowRound {
         }
     }
 
-    /** @return whether the ledger has any more rows in this table */
+    /** @return whether the ledger state may have more rows in this table */
     private boolean slice(Table table) throws SQLException {
         Slice slice = moment.ask((snapshot, underway) -> {
             List<LedgerState.Row> next = ledger.next(table, after, SLICE);
@@ -167,7 +167,7 @@ final class RowRound {
         return all.differences();
     }
 
-    /** Believes only what differs at a later moment too. */
+    /** Reports only the rows that still differ in a later snapshot. */
     private void lookAgain(Table table, List<Object[]> keys) throws SQLException {
         suspicions += keys.size();
         List<WrongRow> differing = keys.isEmpty() ? List.of() : compare(table, keys);
@@ -184,7 +184,7 @@ final class RowRound {
                 .forEach(wrong::add);
     }
 
-    /** Those of these rows that differ now. */
+    /** Returns the rows among these that currently differ. */
     List<WrongRow> compare(Table table, List<Object[]> keys) throws SQLException {
         return moment.ask((snapshot, underway) -> compare(
                 snapshot,
@@ -210,7 +210,7 @@ final class RowRound {
         return differing;
     }
 
-    /** Rows that the ledger does not have. */
+    /** Finds live rows that the ledger does not have. */
     private void others(Table table) throws SQLException {
         List<Object[]> strange = moment.ask((snapshot, underway) -> {
             Map<ByteBuffer, Object[]> unknown = new LinkedHashMap<>();
@@ -227,17 +227,17 @@ final class RowRound {
         }
     }
 
-    /** What differs, as far as it was found. */
+    /** Returns the differences found so far. */
     Found found() {
         return new Found(wrong, shapes, count);
     }
 
-    /** Tables and rows that differed at one moment, whether they did at the next or not. */
+    /** Returns the number of tables and rows that differed at first, whether confirmed or not. */
     long suspicions() {
         return suspicions;
     }
 
-    /** Rows of the ledger's state that were compared. */
+    /** Returns the number of expected rows compared. */
     long rows() {
         return rows;
     }

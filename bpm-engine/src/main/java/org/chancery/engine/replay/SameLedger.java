@@ -10,8 +10,8 @@ import org.chancery.engine.gate.LeafMarks;
 import org.chancery.ledger.Ledger;
 
 /**
- * The marks say which leaves a database holds, but not of which log: after a restore of older voters they would make
- * replay skip leaves that the database has never seen. Not for several threads at once.
+ * Verifies that a database was built from this ledger. Leaf indexes alone do not identify the log: after voters are
+ * restored from an older backup, replay could skip leaves that the database never applied. Not thread-safe.
  */
 final class SameLedger {
 
@@ -26,15 +26,15 @@ final class SameLedger {
         this.held = held;
     }
 
-    /** The next look is a real one. */
+    /** Forces the next call to check again. */
     void doubt() {
         known = false;
     }
 
     /**
-     * Looks until the log is as long as the database: what is replayed from then on is this log's.
+     * Checks on each call until the log has caught up with the database; later leaves come from this log.
      *
-     * @throws Divergence if the database holds a record of another ledger
+     * @throws Divergence if the database contains a record of another ledger
      */
     void require() throws SQLException {
         if (known) {

@@ -7,10 +7,11 @@ import java.sql.Statement;
 import org.chancery.engine.image.SchemaVersions;
 
 /**
- * Gives a database the tables, columns and indexes of later versions before anybody uses it. They stay empty until
- * their version is in force. How far a database has come stands in a table of its own, which is no part of the state.
+ * Creates the tables, columns and indexes of later schema versions before the database is used. They stay empty until
+ * their version is activated. The installed version is tracked in an ungated table.
  *
- * <p>PostgreSQL does all of it or nothing. H2 does not, but a crash takes it back to its opening, and a failure rebuilds it (ADR 0015).
+ * <p>This is atomic on PostgreSQL. On H2 it is not, but a crash rolls the file back to when it was opened, and a
+ * failure causes a rebuild (ADR 0015).
  */
 public final class SchemaChanges {
 
@@ -18,7 +19,7 @@ public final class SchemaChanges {
 
     private SchemaChanges() {}
 
-    /** Makes what is missing of all versions that this program has, and commits. */
+    /** Installs all missing versions of this release and commits. */
     public static void make(Connection connection) throws SQLException {
         make(connection, SchemaVersions.SHIPPED.newest());
     }
@@ -37,9 +38,9 @@ public final class SchemaChanges {
     }
 
     /**
-     * The version up to which this database has its tables.
+     * Returns the latest version installed in the database.
      *
-     * @throws SQLException also if this program does not have that version
+     * @throws SQLException if the query fails or this release does not support that version
      */
     static int made(Connection connection) throws SQLException {
         if (!SchemaScripts.has(connection, MADE)) {

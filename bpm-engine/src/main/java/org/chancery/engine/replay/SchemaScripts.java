@@ -25,8 +25,8 @@ import org.chancery.engine.image.Table;
 import org.chancery.engine.register.RegisterTables;
 
 /**
- * Creates the schema: the process engine's own scripts for the database product, then our tables. This runs outside
- * the gate, at genesis and at every rebuild; what rows it leaves are recorded once, as the genesis record.
+ * Creates the schema: Operaton's scripts for the database product, then Chancery's tables. It bypasses the gate and
+ * runs at genesis and for every rebuild. The initial rows are recorded once, in the genesis record.
  */
 public final class SchemaScripts {
 
@@ -35,7 +35,7 @@ public final class SchemaScripts {
 
     private static final String OPERATON = "org/operaton/bpm/engine/db/create/";
 
-    /** By the statements that make our tables. */
+    /** Expected fingerprints, by the DDL of Chancery's tables. */
     private static final Map<List<String>, byte[]> FINGERPRINTS = new ConcurrentHashMap<>();
 
     /** The statements that create Operaton's tables in the first schema version, by database product. */
@@ -43,12 +43,12 @@ public final class SchemaScripts {
 
     private final List<String> ownTables;
 
-    /** The product's tables. */
+    /** Installs the standard tables. */
     public SchemaScripts() {
         this(List.of());
     }
 
-    /** @param moreTables statements that create further gated tables, the same for every database product */
+    /** @param moreTables portable DDL for additional gated tables */
     SchemaScripts(List<String> moreTables) {
         List<String> statements = new ArrayList<>(SchemaModules.statements(SchemaVersions.FIRST).orElseThrow());
         statements.addAll(RegisterTables.DDL);
@@ -57,7 +57,7 @@ public final class SchemaScripts {
         ownTables = List.copyOf(statements);
     }
 
-    /** Whether the schema is there, completely: the marks are created last. */
+    /** Returns whether the schema is complete. The marker tables are created last. */
     static boolean exists(Connection connection) throws SQLException {
         return has(connection, "CH_LEAF_CASE");
     }
@@ -75,13 +75,13 @@ public final class SchemaScripts {
         create(connection, SchemaVersions.SHIPPED.newest());
     }
 
-    /** The same as a program did whose newest version was this one. */
+    /** Creates the schema only up to the given version, as an older release would. */
     void create(Connection connection, int version) throws SQLException {
         String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
         String name = product.equals("postgresql") ? "postgres" : "h2";
         try (Statement statement = connection.createStatement()) {
             if (name.equals("postgres")) {
-                statement.execute("set local synchronous_commit = on"); // no replay would bring the tables back
+                statement.execute("set local synchronous_commit = on"); // replay cannot recreate tables
             }
             for (String sql : OPERATON_STATEMENTS.computeIfAbsent(name, SchemaScripts::ofOperaton)) {
                 statement.execute(sql);
@@ -97,8 +97,8 @@ public final class SchemaScripts {
     }
 
     /**
-     * Rows are recorded by the numbers of their tables and columns: with one more or less in its database, a node would
-     * write records that nobody else can ever read.
+     * Row images identify tables and columns by number, so a node with a different schema would write records that no
+     * other node can read.
      */
     void requireOwn(Connection connection) throws SQLException {
         if (!FINGERPRINTS.containsKey(ownTables)) {
@@ -114,7 +114,7 @@ public final class SchemaScripts {
         }
     }
 
-    /** Every row as an insertion. */
+    /** Returns every row as an insert image. */
     static List<RowImage> rows(Connection connection, Schema schema) throws SQLException {
         List<RowImage> images = new ArrayList<>();
         for (Table table : schema.tables()) {
@@ -127,7 +127,7 @@ public final class SchemaScripts {
         return images;
     }
 
-    /** Which leaves a database holds by its marks. One that lacks the first holds nothing, and is emptied. */
+    /** Loads the applied leaves. A database without the first leaf is incomplete, and is cleared. */
     static HeldLeaves held(Connection connection, Schema schema) throws SQLException {
         HeldLeaves held = HeldLeaves.load(connection);
         if (held.has(0)) {
@@ -146,7 +146,7 @@ public final class SchemaScripts {
         }
     }
 
-    /** The same within the running transaction, while foreign keys are lifted. */
+    /** Deletes all rows in the current transaction. Foreign keys must be suspended. */
     static void delete(Connection connection, Schema schema) throws SQLException {
         List<String> tables =
                 new ArrayList<>(schema.tables().stream().map(Table::name).toList());
@@ -154,7 +154,7 @@ public final class SchemaScripts {
         tables.add("CH_LEAF_CASE");
         try (Statement statement = connection.createStatement()) {
             if (ForeignKeys.areTransactional(
-                    connection)) { // PostgreSQL: as fast whatever they hold, and taken back too
+                    connection)) { // PostgreSQL's truncate is fast at any size, and transactional
                 statement.execute("truncate " + String.join(", ", tables));
                 return;
             }
@@ -170,7 +170,7 @@ public final class SchemaScripts {
                 .toList());
     }
 
-    /** The statements of a script; none if the product has no such part. */
+    /** Returns the statements of a script; empty if it does not exist. */
     private static List<String> script(String path) {
         return SqlScript.read(path).orElse(List.of());
     }

@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the ledger on a thread of its own and compares the live rows with it, round after round. It rests twice as long
- * as it works, but not so long that a round outlasts a minute for that; with little to compare it takes next to
- * nothing. It writes nothing into the database but what {@link #restore} is asked for.
+ * Follows the ledger on its own thread and repeatedly compares the live rows with it. It sleeps twice as long as it
+ * works, but throttling never extends a scan beyond a minute, and a small database costs almost nothing. Only
+ * {@link #restore} writes to the database.
  */
 public final class SelfCheck implements AutoCloseable {
 
@@ -38,16 +38,16 @@ public final class SelfCheck implements AutoCloseable {
     private static final long TICK_MILLIS = 500;
     private static final long AT_ONCE = 50;
     private static final int REST = 2;
-    /** A round that has gone on for so long does not rest any more: a changed row is to be named within a minute. */
+    /** A scan is no longer throttled after this time, so that a changed row is reported within a minute. */
     private static final Duration LEISURE = Duration.ofSeconds(30);
-    /** Rows that one line of the log names. */
+    /** Maximum number of rows listed in one log line. */
     private static final int NAMED = 10;
-    /** Where what is kept is altered again and again. */
+    /** Delay before rebuilding a state file that is modified repeatedly. */
     private static final long ALTERED_MILLIS = 60_000;
-    /** Leaves that a database may be behind by commits under way. */
+    /** The lag, in leaves, that in-flight commits can explain. */
     private static final long BEHIND = 1_000;
 
-    /** The last whole round. */
+    /** The result of a complete scan. */
     record Round(Instant ended, Duration took, long rows) {}
 
     private final Ledger ledger;
@@ -64,15 +64,15 @@ public final class SelfCheck implements AutoCloseable {
     private volatile Optional<Round> last = Optional.empty();
     private volatile Supplier<List<String>> others = List::of;
     private volatile Consumer<LedgerState> opened = state -> {};
-    /** What failed since the last whole round; {@code null} if nothing did. */
+    /** The latest failure since the last complete scan; {@code null} if none. */
     private volatile String failure;
 
     private volatile long wholeAt = System.nanoTime();
     private boolean altered;
     private boolean anew;
-    /** Rows were restored since the round began, so what it found may be right again. */
+    /** Whether rows were restored during the scan, which makes its findings stale. */
     private boolean restored;
-    /** What the log was told of. */
+    /** The differences that were already logged. */
     private Set<String> named = Set.of();
 
     private long lastSaved = System.nanoTime();
@@ -81,9 +81,9 @@ public final class SelfCheck implements AutoCloseable {
     private long wanted;
 
     /**
-     * @param database the real one, not gated
-     * @param file where to keep the ledger's state; in memory if there is none
-     * @param interval time between the starts of two rounds
+     * @param database the ungated database
+     * @param file the ledger state file; empty to hold the state in memory
+     * @param interval the time between the starts of two scans
      */
     public SelfCheck(
             Ledger ledger,
@@ -106,8 +106,8 @@ public final class SelfCheck implements AutoCloseable {
     }
 
     /**
-     * @param others asked again and again, on the same thread: tables in which another node's state was found to differ
-     * @param opened told of the ledger's state when that is there
+     * @param others polled on the scanner's thread; returns the tables in which another node's state differs
+     * @param opened called when the ledger state is opened
      */
     void start(Supplier<List<String>> others, Consumer<LedgerState> opened) {
         this.others = others;
@@ -160,7 +160,7 @@ public final class SelfCheck implements AutoCloseable {
         }
     }
 
-    /** Once, for as long as it lasts. A database's words may quote what is in it, so they are left out. */
+    /** Logs each distinct failure once. Database messages are omitted, because they may quote data. */
     private void failed(Throwable e) {
         String what = switch (e) {
             case SQLException sql -> "SQL state " + sql.getSQLState();
@@ -200,12 +200,12 @@ public final class SelfCheck implements AutoCloseable {
         }
     }
 
-    /** A table in which another node differs is looked at again here before it is theirs to explain. */
+    /** If a peer's table differs, verifies the local state first, to rule out a local cause. */
     private void compareOthers() {
         others.get().forEach(state::requireSound);
     }
 
-    /** As far as the database holds the ledger. */
+    /** Advances the state to the leaves that the database has applied. */
     private void follow() {
         while (!stopped && state.size() < gate.held().below()) {
             long from = System.nanoTime();
@@ -226,13 +226,13 @@ public final class SelfCheck implements AutoCloseable {
         }
         for (boolean more = true; more && !stopped && !wasRestored(); ) {
             awaitReplay();
-            saveIfDue(); // a round of millions of rows takes minutes
+            saveIfDue(); // a scan of millions of rows takes minutes
             long at = System.nanoTime();
             more = round.next();
             if (round.found().count() > found.count()) {
                 publish(round.found(), false);
             }
-            boolean urgent = round.isSearching() && found.count() == 0; // nobody was told yet
+            boolean urgent = round.isSearching() && found.count() == 0; // nothing has been reported yet
             if (!isWanted() && !urgent) {
                 rest(Math.min(REST * since(at).toMillis(), -since(leisureEnds).toMillis()));
             }
@@ -249,7 +249,7 @@ public final class SelfCheck implements AutoCloseable {
         }
     }
 
-    /** Where an older copy of the database was put back, all that it lacks would be taken for commits under way. */
+    /** Waits for replay after an older database was restored; its missing leaves would look like in-flight commits. */
     private void awaitReplay() {
         while (!stopped && state.size() - gate.held().below() > BEHIND) {
             rest(TICK_MILLIS);
@@ -260,7 +260,7 @@ public final class SelfCheck implements AutoCloseable {
         return restored;
     }
 
-    /** The first finding is told at once, the rest at the round's end. */
+    /** Logs the first finding immediately and the rest at the end of the scan. */
     private synchronized boolean publish(Found now, boolean whole) {
         if (restored) {
             return false;
@@ -291,7 +291,7 @@ public final class SelfCheck implements AutoCloseable {
         return wanted > ended;
     }
 
-    /** Waits for a whole round that begins from now on. */
+    /** Requests a new scan and waits for it to complete. */
     void await(Duration atMost) {
         long end = System.nanoTime() + atMost.toNanos();
         synchronized (this) {
@@ -309,15 +309,15 @@ public final class SelfCheck implements AutoCloseable {
     }
 
     /**
-     * Reads what the ledger has by now, which may take minutes, so that {@link #restore} need not.
+     * Catches up with the ledger, which may take minutes, so that {@link #restore} is fast.
      *
-     * @throws EngineException.NotCurrent if it cannot be read at present
+     * @throws EngineException.NotCurrent if the state is currently unavailable
      */
     void prepare() {
         try {
             current().to(gate.held().below());
         } catch (LedgerState.Altered | IllegalStateException | MVStoreException e) {
-            throw new EngineException.NotCurrent(e); // the comparison begins anew by itself
+            throw new EngineException.NotCurrent(e); // the scanner rebuilds the state automatically
         }
     }
 
@@ -326,9 +326,9 @@ public final class SelfCheck implements AutoCloseable {
     }
 
     /**
-     * Makes rows what the ledger says. The database must rest: no transaction commits, and it holds every leaf.
+     * Restores rows from the ledger state. The database must be quiesced and fully caught up.
      *
-     * @return how many were restored
+     * @return the number of restored rows
      */
     int restore(List<WrongRow> rows) throws SQLException {
         LedgerState now = current();
@@ -355,17 +355,17 @@ public final class SelfCheck implements AutoCloseable {
         return last;
     }
 
-    /** How long ago the last whole round ended, or this began. */
+    /** Returns the time since the last complete scan, or since startup. */
     Duration unchecked() {
         return since(wholeAt);
     }
 
-    /** Whether anything failed since then. */
+    /** Returns whether anything has failed since the last complete scan. */
     boolean isFailing() {
         return failure != null;
     }
 
-    /** The hashes of the last states, the newest last; none before the ledger was read. */
+    /** Returns the recent state hashes, newest last; empty until the state is open. */
     List<StateHash> states() {
         return Optional.ofNullable(state).map(LedgerState::states).orElse(List.of());
     }
@@ -374,7 +374,7 @@ public final class SelfCheck implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - nanos);
     }
 
-    /** Never interrupted: the thread may be in the middle of a statement. */
+    /** Woken by notification, never by an interrupt, which could hit a running statement. */
     private synchronized void rest(long millis) {
         try {
             if (millis > 0 && !stopped) {
@@ -385,7 +385,7 @@ public final class SelfCheck implements AutoCloseable {
         }
     }
 
-    /** Ends the thread between two statements. */
+    /** Stops the thread between statements. */
     @Override
     public void close() {
         synchronized (this) {

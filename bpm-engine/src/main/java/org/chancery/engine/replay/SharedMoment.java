@@ -9,37 +9,36 @@ import org.chancery.engine.gate.HeldLeaves;
 import org.chancery.engine.gate.LeafMarks;
 
 /**
- * Looks at live rows at a moment of which the ledger's state speaks too, while transactions go on. The live side is one
- * snapshot, which says itself which leaves it holds; the ledger's state is brought to the newest of them. What then stands
- * on the ledger's side alone are commits under way, and those are known row by row. So a row that differs otherwise was
- * changed by somebody else.
+ * Reads the live database and the ledger state at the same point, without blocking transactions. A database snapshot
+ * shows which leaves it contains, and the ledger state is advanced to the newest of them. Leaves that only the state
+ * has are in-flight commits, whose rows are known. Any other difference is an external change.
  */
 final class SharedMoment {
 
-    /** Commits that may end between a look at what is held and the snapshot: a mark further away is no commit's. */
+    /** Upper bound on commits between reading the applied set and the snapshot. Markers beyond it are not genuine. */
     private static final long MOST_AT_ONCE = 10_000;
 
     private final DataSource live;
     private final HeldLeaves held;
     private final LedgerState ledger;
 
-    /** @param held leaves whose commits this node has seen to end well */
+    /** @param held the leaves that this node has committed successfully */
     SharedMoment(DataSource live, HeldLeaves held, LedgerState ledger) {
         this.live = live;
         this.held = held;
         this.ledger = ledger;
     }
 
-    /** What is asked at such a moment. */
+    /** A query against an aligned snapshot. */
     @FunctionalInterface
     interface Question<T> {
         T ask(Connection snapshot, Underway underway) throws SQLException;
     }
 
     <T> T ask(Question<T> question) throws SQLException {
-        ledger.to(held.below()); // most of what there is to do, before the snapshot
+        ledger.to(held.below()); // do most of the catch-up before opening the snapshot
         try (Connection snapshot = live.getConnection()) {
-            long certain = held.below(); // ahead of the first statement; a connection outlives no loss of leaves
+            long certain = held.below(); // read before the first statement; if leaves are lost, the connection fails too
             int isolation = snapshot.getTransactionIsolation();
             AuditRun.begin(snapshot);
             try {

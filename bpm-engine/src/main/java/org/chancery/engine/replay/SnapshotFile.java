@@ -21,38 +21,41 @@ import org.chancery.ledger.LedgerException;
 import org.h2.mvstore.Cursor;
 
 /**
- * The rows of a {@link FrozenState} in a file. It begins with {@code CHS1} and the fingerprint of the schema (four bytes
- * each). Blocks follow, each with its length (four bytes, big-endian), then a length of zero. A block is sealed under the
- * group's key with the id of the last record that the state follows from; inside, its plain length (four bytes) and
- * Zstandard (RFC 8878) of rows: each the name of its table ({@link DataOutputStream#writeUTF}), its length and its bytes
+ * Writes and reads the rows of a {@link FrozenState} as a file.
+ *
+ * <p>Format: {@code CHS1} and the schema fingerprint (four bytes each), then blocks with a four-byte big-endian length
+ * prefix, then a zero length. Each block is encrypted with the group key and bound to the id of the state's last
+ * record. It contains its uncompressed length (four bytes) and rows compressed with Zstandard (RFC 8878). A row
+ * consists of its table name ({@link DataOutputStream#writeUTF}), its length and its bytes
  * ({@link org.chancery.engine.image.RowBytes#of}).
  *
- * <p>That a block opens says that a member wrote it. Whether the rows are right the ledger says, which has their hash.
+ * <p>Successful decryption proves only that a member wrote the block. The hash in the ledger proves that the rows are
+ * correct.
  */
 final class SnapshotFile {
 
     private static final int FORMAT = 0x43485331;
     private static final int BLOCK = 1 << 20;
 
-    /** A block's length, sealed and plain: all of it is in memory at once. A longer row gets into no snapshot. */
+    /** Maximum block size, encrypted or plain, since a block is held in memory. A larger row prevents snapshots. */
     private static final int LONGEST = 64 << 20;
 
-    /** Told of each row; the bytes are its own. */
+    /** Receives each row and may retain the array. */
     @FunctionalInterface
     interface Taker {
         void row(String table, byte[] row) throws IOException;
     }
 
-    /** Told after each block that was written. */
+    /** Called after each written block. */
     @FunctionalInterface
     interface Pace {
-        /** @throws IOException to write no more */
+        /** @throws IOException to abort writing */
         void rest(long nanos) throws IOException;
     }
 
     private SnapshotFile() {}
 
-    /** Writes the file and has it on the disk; whoever calls deletes what is left of one that was not finished. */
+    /** Writes and syncs the file. On failure, the caller must delete the partial file. */
     static void write(Path file, FrozenState state, GroupCipher cipher, Pace pace) throws IOException {
         try (FileOutputStream target = new FileOutputStream(file.toFile());
                 DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target))) {
@@ -89,7 +92,7 @@ final class SnapshotFile {
     }
 
     private static byte[] packed(ByteArrayOutputStream plain) throws IOException {
-        if (plain.size() > LONGEST - BLOCK) { // sealed it may be a little longer
+        if (plain.size() > LONGEST - BLOCK) { // leave room for compression and encryption overhead
             throw new IOException("a row is too long");
         }
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -103,9 +106,9 @@ final class SnapshotFile {
     /**
      * Reads all rows.
      *
-     * @param last record of the last leaf that the rows follow from
-     * @param schema this node's; rows of its earlier versions are read too
-     * @throws IOException if they cannot be read, or are of another schema; the message says which
+     * @param last the record id of the state's last leaf
+     * @param schema this node's schema; earlier versions are also accepted
+     * @throws IOException if the file is unreadable or has another schema
      */
     static void read(Path file, UUID last, Schema schema, GroupCipher cipher, Taker taker) throws IOException {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {

@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Files of snapshots, named by how many leaves they follow from. A name stands for a whole file. Thread-safe. */
+/** Stores snapshot files, named by ledger size. A file with its final name is complete. Thread-safe. */
 final class SnapshotFolder {
 
-    /** The newest may not stand in the ledger yet, and somebody may be fetching the one before. */
+    /** The newest snapshot's hash may not be recorded yet, and a peer may be downloading the previous one. */
     static final int KEPT = 2;
 
     private static final Pattern NAME = Pattern.compile("([0-9]{1,18})\\.snapshot");
@@ -26,23 +26,23 @@ final class SnapshotFolder {
 
     private final Path folder;
 
-    /** Whoever makes a file. */
+    /** Writes a snapshot file. */
     @FunctionalInterface
     interface Making {
         void to(Path file) throws IOException;
     }
 
-    /** @param folder created if it is not there */
+    /** @param folder created on demand */
     SnapshotFolder(Path folder) {
         this.folder = folder;
     }
 
-    /** That of a node that keeps here what belongs to its database. */
+    /** Returns the snapshot directory within a node's state directory. */
     static SnapshotFolder in(Path kept) {
         return new SnapshotFolder(kept.resolve("snapshots"));
     }
 
-    /** Sizes of those that are there, the newest first. */
+    /** Returns the ledger sizes of the stored snapshots, newest first. */
     List<Long> sizes() {
         if (Files.notExists(folder)) {
             return List.of();
@@ -62,7 +62,7 @@ final class SnapshotFolder {
         return folder.resolve(size + ".snapshot");
     }
 
-    /** Has a file made, which gets its name once it is whole and on the disk; then the oldest ones go. */
+    /** Writes a temporary file, renames it atomically when complete, and deletes the oldest snapshots. */
     void add(long size, Making making) throws IOException {
         Files.createDirectories(folder);
         Path part = folder.resolve(size + UNFINISHED);
@@ -84,7 +84,7 @@ final class SnapshotFolder {
         Files.deleteIfExists(file(size));
     }
 
-    /** Deletes what a node that was killed had not finished. */
+    /** Deletes partial files left by a crash. */
     void tidy() {
         if (Files.notExists(folder)) {
             return;
@@ -99,7 +99,7 @@ final class SnapshotFolder {
         }
     }
 
-    /** A file from some byte on; empty if it is not there any more. */
+    /** Reads part of a snapshot from an offset; empty if the file no longer exists. */
     Optional<byte[]> read(long size, long from, int most) throws IOException {
         try (var in = Files.newInputStream(file(size))) {
             in.skipNBytes(from);

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Snapshots from one member to another, part by part. An empty question is answered with the sizes of those that are there
- * (eight bytes each, big-endian, the newest first); one with a size and an offset (eight bytes each) with a byte that says
- * whether there is such a file, and its next part, which is empty at its end.
+ * Transfers snapshots between members in chunks. An empty request returns the available sizes (eight bytes each,
+ * big-endian, newest first). A request with a size and an offset (eight bytes each) returns a byte that shows whether
+ * the file exists, followed by the next chunk, which is empty at the end of the file.
  */
 final class SnapshotLine {
 
@@ -44,7 +44,7 @@ final class SnapshotLine {
         this.disk = disk;
     }
 
-    /** Answers the others from now on. */
+    /** Starts serving requests from peers. */
     void answer() {
         members.answer(TOPIC, this::answer);
     }
@@ -69,7 +69,7 @@ final class SnapshotLine {
         }
     }
 
-    /** Which snapshots the other members have, the newest first, and who has each; whoever leads has enough to do. */
+    /** Returns the peers that have each snapshot, newest snapshot first. */
     SortedMap<Long, List<String>> offered() {
         SortedMap<Long, List<String>> offered = new TreeMap<>(Comparator.reverseOrder());
         for (String other : others()) {
@@ -80,7 +80,7 @@ final class SnapshotLine {
         return offered;
     }
 
-    /** Whoever leads is the last. */
+    /** Returns the peers, with the leader last to spare it the load. */
     private List<String> others() {
         Optional<String> leader = members.leader();
         List<String> others = new ArrayList<>(members.roster().nodes().stream()
@@ -91,7 +91,7 @@ final class SnapshotLine {
         return others;
     }
 
-    /** What a member has, the newest first; nothing if it does not answer. */
+    /** Returns the sizes of a member's snapshots, newest first; empty if it does not respond. */
     List<Long> sizes(String member) {
         try {
             ByteBuffer told = ByteBuffer.wrap(members.ask(member, TOPIC, new byte[0], SHORTLY));
@@ -107,9 +107,9 @@ final class SnapshotLine {
     }
 
     /**
-     * Fetches a snapshot into a file.
+     * Downloads a snapshot to a file.
      *
-     * @throws IOException if the member has it no more, does not answer, or the file cannot be written
+     * @throws IOException if the member no longer has it or does not respond, or the file cannot be written
      */
     void fetch(String member, long size, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the state after each so many leaves in a file, for members that have lost theirs or are new, and holds against it
- * what the ledger tells of that state. The file is written on a thread of its own, which rests twice as long as it works.
+ * Writes periodic state snapshots for new or recovering members, and compares each with the hash recorded in the
+ * ledger. Files are written on a background thread that sleeps twice as long as it works.
  */
 final class Snapshots implements AutoCloseable {
 
@@ -41,17 +41,17 @@ final class Snapshots implements AutoCloseable {
         this.clock = clock;
     }
 
-    /** The state that was reached last; whoever leads tells the ledger of it. Any thread may ask. */
+    /** Returns the hash of the latest snapshot state, which the leader records in the ledger. Thread-safe. */
     Optional<StateHash> last() {
         return last;
     }
 
-    /** Takes a state, and closes it when its file is written. */
+    /** Takes ownership of a state and closes it once its file is written. */
     synchronized void reached(FrozenState state) {
         last = Optional.of(state.hash());
         recorded = Optional.of(new RecordedState(ledger, state.size()));
         if (stopped || writing.filter(Thread::isAlive).isPresent()) {
-            state.close(); // there is a next one
+            state.close(); // skip this snapshot; another will follow
             return;
         }
         writing = Optional.of(Thread.ofPlatform()
@@ -98,14 +98,14 @@ final class Snapshots implements AutoCloseable {
         requireRoom(ledger.disk());
     }
 
-    /** A snapshot must not be what brings the disk down to its floor. */
+    /** A snapshot must not push free disk space down to the minimum. */
     static void requireRoom(DiskSpace disk) throws IOException {
         if (disk.free() < 2 * disk.floor()) {
             throw new IOException("the disk is nearly full; " + disk.words());
         }
     }
 
-    /** Looks whether the ledger tells of the last state by now, and of the same. Called again and again by one thread. */
+    /** Compares the latest state with its hash in the ledger, once that is recorded. Polled by a single thread. */
     void compare() {
         Optional<StateHash> mine;
         Optional<RecordedState> theirs;
@@ -128,7 +128,7 @@ final class Snapshots implements AutoCloseable {
         });
     }
 
-    /** Nodes that told the ledger of another state than this node has; empty if all agree. */
+    /** Returns the nodes that recorded a different state hash; empty if all agree. */
     SortedMap<String, Agreement> found() {
         return found;
     }

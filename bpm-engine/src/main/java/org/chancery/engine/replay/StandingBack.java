@@ -11,10 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node whose rows are known to differ from leading, for as long as a sound one is there: one that votes, can act,
- * and knows of no difference. Without one it may lead as ever, since somebody must record that rows are restored. Whether a
- * node is sound does not depend on who leads, so the lead does not go round. Asks on a thread of its own: a silent member
- * must hold up neither replay nor the comparison.
+ * Prevents a node with known row differences from leading while a healthy peer exists: a voter that can write and has
+ * no known differences. Without one, the node may still lead, since a leader is needed to record the restoration.
+ * Health does not depend on who leads, so leadership does not oscillate.
+ *
+ * <p>Polls on its own thread, so an unresponsive member blocks neither replay nor the integrity scan.
  */
 final class StandingBack implements AutoCloseable {
 
@@ -37,7 +38,7 @@ final class StandingBack implements AutoCloseable {
         this.differs = differs;
     }
 
-    /** @param differs whether this node's database is known not to be what the ledger says; must not wait */
+    /** @param differs whether this node's database is known to differ from the ledger; must not block */
     static StandingBack start(Members members, Lead lead, BooleanSupplier differs) {
         StandingBack started = new StandingBack(members, lead, differs);
         members.answer(TOPIC, question -> lead.canAct() && !differs.getAsBoolean() ? YES : NO);
@@ -72,7 +73,7 @@ final class StandingBack implements AutoCloseable {
                 .anyMatch(node -> isSound(node.id()));
     }
 
-    /** One without an engine does not answer. */
+    /** A node without an engine does not respond. */
     private boolean isSound(String member) {
         try {
             return Arrays.equals(YES, members.ask(member, TOPIC, new byte[0], ANSWER));

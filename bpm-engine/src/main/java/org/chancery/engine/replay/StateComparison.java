@@ -11,8 +11,8 @@ import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.image.Table;
 
 /**
- * Compares tables on two connections, row by row and column by column, whatever order the rows come in. A table or
- * column that the live side lacks, or cannot read, is a difference like any other and hides no further ones.
+ * Compares tables on two connections by row and column, in any row order. A missing or unreadable live table or column
+ * is reported as a difference, and the comparison continues.
  */
 final class StateComparison {
 
@@ -34,7 +34,7 @@ final class StateComparison {
     void compare(Table table) throws SQLException {
         Table common = shapes.common(table);
         if (common.key().size() < table.key().size()) {
-            return; // named as a table or key column that is not there; no row can be told from another
+            return; // already reported as a missing table or key column; rows cannot be matched
         }
         Map<List<Object>, Object[]> expected = new HashMap<>();
         TableRows.read(rebuilt, common, (key, values) -> expected.put(Arrays.asList(key), values));
@@ -57,7 +57,7 @@ final class StateComparison {
         differences.addAll(CellDifferences.of(table, key, expected.remove(Arrays.asList(key)), values));
     }
 
-    /** Tables of the engine's kind that the ledger knows nothing of. */
+    /** Reports live engine tables that the ledger does not have. */
     void compareNames() {
         shapes.strangers();
     }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sorted maps of bytes in one file of H2's storage engine. What is written stands there only once it is saved, all of it
- * or nothing: a process that is killed finds what it saved last. Not for several threads at once.
+ * Sorted byte maps in one H2 MVStore file. Changes are persisted atomically on save, so a crash reverts to the last
+ * save. Not thread-safe.
  */
 final class StateFile implements AutoCloseable {
 
@@ -24,10 +24,10 @@ final class StateFile implements AutoCloseable {
     private static final byte[] ONLY = {};
     private static final int CACHE_MEGABYTES = 8;
 
-    /** Bytes that were written and not saved, as the storage engine counts them. */
+    /** As estimated by MVStore. */
     private static final int MOST_UNSAVED = 8 * 1024 * 1024;
 
-    /** Per cent of a file that is in use: below it some of it is written anew, so that the rest can be used again. */
+    /** The file is partly compacted when its fill rate falls below this. */
     private static final int FILLED = 60;
 
     private static final int REWRITTEN = 2 * 1024 * 1024;
@@ -40,7 +40,11 @@ final class StateFile implements AutoCloseable {
         this.notes = map(NOTE);
     }
 
-    /** Opens the file, or begins another one if it cannot be read. @param file none for one in memory */
+    /**
+     * Opens the file, or recreates it if it cannot be read.
+     *
+     * @param file empty for an in-memory store
+     */
     static StateFile open(Optional<Path> file) {
         try {
             return new StateFile(store(file));
@@ -83,17 +87,17 @@ final class StateFile implements AutoCloseable {
                         .valueType(ByteArrayDataType.INSTANCE));
     }
 
-    /** What was noted when it was saved last. */
+    /** Returns the metadata of the last save. */
     Optional<byte[]> note() {
         return Optional.ofNullable(notes.get(ONLY));
     }
 
-    /** Whether so much was written that it should be saved. */
+    /** Returns whether the unsaved changes exceed the limit. */
     boolean isFull() {
         return store.isPersistent() && store.getUnsavedMemory() > MOST_UNSAVED;
     }
 
-    /** Whether a write failed: the storage engine then closes the file for good. */
+    /** Returns whether the file is closed, as MVStore does permanently after a failed write. */
     boolean isLost() {
         return store.isClosed();
     }
@@ -102,7 +106,7 @@ final class StateFile implements AutoCloseable {
         return store.isPersistent();
     }
 
-    /** Saves everything, with a note of what it is. */
+    /** Saves all changes together with the metadata. */
     void save(byte[] note) {
         notes.put(ONLY, note);
         store.commit();
@@ -110,9 +114,9 @@ final class StateFile implements AutoCloseable {
     }
 
     /**
-     * Keeps readable what stands there now, whatever is written from now on. Long holds cost room.
+     * Keeps the current version readable during later writes. The file grows while it is pinned.
      *
-     * @return ends it
+     * @return an action that releases the version
      */
     Runnable hold() {
         MVStore.TxCounter version = store.registerVersionUsage();
@@ -123,7 +127,7 @@ final class StateFile implements AutoCloseable {
         };
     }
 
-    /** What was not saved is gone. */
+    /** Discards unsaved changes. */
     @Override
     public void close() {
         store.closeImmediately();

@@ -8,16 +8,13 @@ import org.chancery.engine.EngineConfig;
 import org.chancery.engine.StoppedAudit;
 import org.chancery.engine.h2.H2Folder;
 
-/**
- * The database of a node that does not run, opened for reading only: what is damaged is not mended, moved aside or
- * brought up to the ledger.
- */
+/** Read-only access to a stopped node's database. Nothing is repaired, moved or replayed. */
 final class StoppedDatabase {
 
-    /** No trace file either, and no wait for a lock: nobody else may have the files open. */
+    /** Also writes no trace file and does not wait for a lock; the files must not be open elsewhere. */
     private static final String H2_READING = ";TIME ZONE=UTC;ACCESS_MODE_DATA=r;IFEXISTS=TRUE;TRACE_LEVEL_FILE=0";
 
-    /** A node that runs has the PostgreSQL database. */
+    /** Thrown if a running node holds the PostgreSQL database. */
     private static final class InUse extends SQLException {
         private static final long serialVersionUID = 1;
     }
@@ -28,7 +25,7 @@ final class StoppedDatabase {
         this.database = database;
     }
 
-    /** Its folder or address. */
+    /** Returns the directory or URL. */
     String where() {
         return switch (database) {
             case EngineConfig.Database.Memory none -> "memory";
@@ -46,7 +43,7 @@ final class StoppedDatabase {
         };
     }
 
-    /** A statement that fails there must not end the snapshot, so that one unreadable table does not hide the others. */
+    /** Uses autosave, so that one unreadable table does not abort the snapshot and hide the others. */
     private static Connection openPostgres(EngineConfig.Database.Postgres pg) throws SQLException {
         String url = pg.url() + (pg.url().contains("?") ? "&" : "?") + "autosave=always";
         Connection connection = DriverManager.getConnection(url, pg.user(), pg.password());
@@ -62,24 +59,24 @@ final class StoppedDatabase {
         }
     }
 
-    /** Whether all that it says can be believed; PostgreSQL recovers by itself. */
+    /** Returns whether the content is consistent. PostgreSQL always recovers by itself. */
     boolean wasClosed() {
         return !(database instanceof EngineConfig.Database.H2 h2) || new H2Folder(h2.folder()).wasClosed();
     }
 
-    /** Whether the next start may go on with it, and not with an empty one. */
+    /** Returns whether the next start may reuse this database instead of rebuilding it. */
     boolean mayGoOn() {
         return !(database instanceof EngineConfig.Database.H2 h2) || new H2Folder(h2.folder()).mayGoOn();
     }
 
-    /** Why there is nothing to open, seen from outside. */
+    /** Returns the audit result if the database file is missing. */
     Optional<StoppedAudit> absent() {
         return database instanceof EngineConfig.Database.H2 h2 && !new H2Folder(h2.folder()).exists()
                 ? Optional.of(new StoppedAudit.Missing(where()))
                 : Optional.empty();
     }
 
-    /** Why an opened database cannot be compared: it does not say what it holds. */
+    /** Returns the audit result if the leaf marker tables are missing, which prevents a comparison. */
     Optional<StoppedAudit> silent(LiveTables tables) {
         if (tables.has("CH_LEAF") && tables.has("CH_LEAF_CASE")) {
             return Optional.empty();

@@ -9,18 +9,18 @@ import java.util.stream.IntStream;
 import org.chancery.engine.image.ColumnKind;
 import org.chancery.engine.image.Table;
 
-/** Reads whole tables in the Java form of row images. */
+/** Reads whole tables, using the Java types of row images. */
 final class TableRows {
 
-    /** Rows that the database hands over at once: without it PostgreSQL hands over the whole table. */
+    /** Without a fetch size, PostgreSQL returns the whole table at once. */
     private static final int FETCHED = 500;
 
-    /** Such a row may have megabytes. */
+    /** Smaller, because a row with binary columns may be megabytes. */
     private static final int FETCHED_WITH_BYTES = 20;
 
     private TableRows() {}
 
-    /** Told of one row. */
+    /** Receives each row. */
     @FunctionalInterface
     interface Visitor {
         void row(Object[] key, Object[] values);
@@ -35,10 +35,10 @@ final class TableRows {
     }
 
     /**
-     * The same for a table of any size, in the order in which the database keeps it. H2 would copy all of it into a file
-     * before it hands over the first row, so it is asked for page after page.
+     * Reads a table of any size in storage order. H2 is queried in pages, because it would copy the whole result to a
+     * file first.
      *
-     * @param snapshot sees the same rows in each statement
+     * @param snapshot a connection that sees the same rows in every statement
      */
     static void scan(Connection snapshot, Table table, Visitor visitor) throws SQLException {
         if (!snapshot.getMetaData().getDatabaseProductName().equals("H2")) {
@@ -63,7 +63,7 @@ final class TableRows {
         }
     }
 
-    /** @param query for all columns of a table */
+    /** @param query must select all columns of the table */
     static void read(PreparedStatement query, Table table, Visitor visitor) throws SQLException {
         try (ResultSet rows = query.executeQuery()) {
             while (rows.next()) {
@@ -72,7 +72,7 @@ final class TableRows {
         }
     }
 
-    /** Reads the keys alone. */
+    /** Reads only the keys. */
     static void keys(Connection connection, Table table, Consumer<Object[]> visitor) throws SQLException {
         try (PreparedStatement query =
                 connection.prepareStatement("select " + table.keyColumns() + " from " + table.name())) {

@@ -7,7 +7,7 @@ import java.util.TreeSet;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.image.Table;
 
-/** Names tables and columns that only the ledger or only the live database has. */
+/** Reports tables and columns that exist only in the ledger's schema or only in the live database. */
 final class TableShapes {
 
     private static final String ALL = CellDifferences.ALL;
@@ -20,7 +20,7 @@ final class TableShapes {
         this.live = live;
     }
 
-    /** The table with those columns that both have; without a key's column no row can be told from another. */
+    /** Returns the table reduced to the columns on both sides. If a key column is missing, rows cannot be matched. */
     Table common(Table table) {
         compared.add(table.name());
         Set<String> strange = new TreeSet<>(live.columns(table.name()));
@@ -46,7 +46,7 @@ final class TableShapes {
         return new Table(table.id(), table.name(), common, key);
     }
 
-    /** Adds the tables of the engine's kind that nobody asked for: the ledger knows nothing of them. */
+    /** Reports the live engine tables that were not compared, because the ledger does not have them. */
     void strangers() {
         live.names().stream()
                 .filter(name -> !compared.contains(name))

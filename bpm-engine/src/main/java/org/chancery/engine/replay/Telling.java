@@ -9,7 +9,9 @@ import org.chancery.engine.gate.GatedDataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells whoever hangs on the gate how it stands. Used by the keeper's thread, but for {@link #attach}. */
+/**
+ * Notifies the listener when the commit gate opens or closes. Confined to the recovery thread, except {@link #attach}.
+ */
 final class Telling {
 
     private static final Logger LOG = LoggerFactory.getLogger(Telling.class);
@@ -24,7 +26,7 @@ final class Telling {
         this.gated = gated;
     }
 
-    /** Told from the next turn on. */
+    /** Sets the listener, which is notified from the next iteration on. */
     void attach(Keeper.Dependants newDependants) {
         dependants = newDependants;
     }
@@ -36,12 +38,15 @@ final class Telling {
         }
     }
 
-    /** The gate has opened anew: nobody of before holds a job. */
+    /** Marks existing job locks as stale after the gate has reopened. */
     void newEpoch() {
         staleLocks = true;
     }
 
-    /** The gate is open. Not told before whatever ran behind the closed gate has ended: the locks are its own. */
+    /**
+     * Notifies that the gate is open. Deferred until the close callback has ended, since its jobs still own their
+     * locks.
+     */
     void opened() {
         if (closing.map(Thread::isAlive).orElse(false)) {
             return;
@@ -57,7 +62,7 @@ final class Telling {
         }
     }
 
-    /** The gate is closed. */
+    /** Notifies that the gate is closed, on a separate thread. */
     void closed() {
         if (toldOpen) {
             toldOpen = false;
@@ -66,7 +71,7 @@ final class Telling {
         }
     }
 
-    /** Locks belong to threads that are gone: of a dead leader, or of this node before the gate closed. */
+    /** Releases stale locks, held by a former leader or by this node before the gate closed. */
     private void releaseJobLocks() {
         try (Connection connection = gated.getConnection()) {
             connection.setAutoCommit(false);

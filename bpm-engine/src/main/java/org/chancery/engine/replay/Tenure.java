@@ -9,11 +9,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether the database is still the one whose marks this node has read. H2 lives and dies with the process. A PostgreSQL
- * server that crashed, or was put back from a backup, lacks what it had said to have committed last; and while this
- * node's session was gone, others may have written. So what it holds is read anew then, and the rest replayed.
+ * Verifies that the database is still the one whose leaf markers this node loaded. Embedded H2 always is. A PostgreSQL
+ * server may lose acknowledged commits in a crash or restore, and others may write to it while this node's session is
+ * down. The markers are then reloaded and missing leaves replayed.
  *
- * <p>Used by the keeper's thread, but for {@link #doubt}.
+ * <p>Confined to the recovery thread, except {@link #doubt}.
  */
 final class Tenure {
 
@@ -27,19 +27,19 @@ final class Tenure {
     private volatile boolean over;
     private long looked = System.nanoTime();
 
-    /** @param held what this node believes its database to hold; set right when the database is taken again */
+    /** @param held the cached set of applied leaves; reloaded on reconnection */
     Tenure(DataSource database, HeldLeaves held, Schema schema) {
         this.database = database;
         this.held = held;
         this.schema = schema;
     }
 
-    /** Something failed or was closed: the next look is a real one. Any thread may call it. */
+    /** Forces a check on the next call, after a failure or gate closure. Thread-safe. */
     void doubt() {
         doubtful = true;
     }
 
-    /** Whether it goes on, as far as was seen within the last second. */
+    /** Returns whether the session is uninterrupted. The result is cached for a second. */
     boolean lasts() throws SQLException {
         if (!(database instanceof PostgresPool pool) || !over && !doubtful && System.nanoTime() - looked < EACH_NANOS) {
             return true;
@@ -54,15 +54,15 @@ final class Tenure {
         return !over;
     }
 
-    /** Whether the database is away; any thread may ask. */
+    /** Returns whether the database is unavailable. Thread-safe. */
     boolean isOver() {
         return over;
     }
 
     /**
-     * Begins a new one. The gate is closed, and nothing commits.
+     * Reacquires the database and reloads its markers. The gate must be closed, with no commits in flight.
      *
-     * @throws SQLException if the database still does not answer, or somebody else uses it
+     * @throws SQLException if the database is still unreachable or used by another node
      */
     void renew() throws SQLException {
         if (!(database instanceof PostgresPool pool)) {
@@ -70,9 +70,9 @@ final class Tenure {
         }
         long top = held.top();
         long before = held.missing(0, top);
-        // whoever compares would miss what is gone
+        // reload before admitting connections, or the integrity scan would report the lost leaves
         pool.takeAgain(session -> {
-            SchemaChanges.make(session); // it may be as it was before an upgrade
+            SchemaChanges.make(session); // it may have been restored from before an upgrade
             held.become(SchemaScripts.held(session, schema));
         });
         over = false;

@@ -9,7 +9,7 @@ import org.chancery.engine.image.RowBytes;
 import org.chancery.engine.image.RowImage;
 import org.chancery.engine.image.Table;
 
-/** What leaves did that stand in the ledger's state and not yet in the database: commits that overtook each other. */
+/** The rows changed by leaves that are in the ledger state but not yet in the database, due to out-of-order commits. */
 final class Underway {
 
     private final Map<String, Set<ByteBuffer>> keys = new HashMap<>();
@@ -20,12 +20,12 @@ final class Underway {
                 .add(ByteBuffer.wrap(RowBytes.key(image.table(), image.key())));
     }
 
-    /** Whether the two may differ in this row for that reason. */
+    /** Returns whether an in-flight commit changes this row. */
     boolean touches(Table table, byte[] key) {
         return keys(table).contains(ByteBuffer.wrap(key));
     }
 
-    /** The keys of the rows in which they may differ. */
+    /** Returns the keys of the table's rows that in-flight commits change. */
     Set<ByteBuffer> keys(Table table) {
         return keys.getOrDefault(table.name(), Set.of());
     }

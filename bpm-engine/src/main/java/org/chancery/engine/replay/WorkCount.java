@@ -11,10 +11,10 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Workload;
 import org.chancery.engine.gate.DatabaseAway;
 
-/** Counts what a node has to do. It reads past the gate, so that it answers also while that is closed. */
+/** Counts a node's pending work. It bypasses the gate, so it also works while the gate is closed. */
 public final class WorkCount {
 
-    /** A case is the process that nobody called. */
+    /** A case is a root process instance. */
     private static final String COUNT = """
             select (select count(*) from ACT_RU_EXECUTION
                      where PARENT_ID_ is null and SUPER_EXEC_ is null),
@@ -25,8 +25,8 @@ public final class WorkCount {
     private WorkCount() {}
 
     /**
-     * @param database the real one, not gated
-     * @throws EngineException if the database does not answer
+     * @param database the ungated database
+     * @throws EngineException if the database is unavailable
      */
     public static Workload at(Instant now, DataSource database) {
         try (Connection connection = database.getConnection();

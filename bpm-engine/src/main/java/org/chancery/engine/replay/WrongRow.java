@@ -9,13 +9,13 @@ import org.chancery.engine.hash.Sha256;
 import org.chancery.engine.image.Table;
 
 /**
- * A live row that is not what the ledger says.
+ * A live row that differs from the ledger.
  *
- * @param cells what differs
+ * @param cells the differences
  */
 record WrongRow(Table table, Object[] key, List<Difference> cells) {
 
-    /** What is to be recorded before these are made right. */
+    /** Returns the restoration to record before these rows are restored. */
     static Restoration restoration(String node, String ground, List<WrongRow> rows) {
         return new Restoration(
                 UUID.randomUUID().toString(),
@@ -24,7 +24,7 @@ record WrongRow(Table table, Object[] key, List<Difference> cells) {
                 rows.stream().map(WrongRow::named).toList());
     }
 
-    /** As others may read of it: a key that somebody made up may name a person, so its hash stands for it. */
+    /** Returns a publishable description. The key of an injected row may contain personal data, so it is hashed. */
     Restoration.Row named() {
         String shown = table.showKey(key);
         boolean madeUp = cells.getFirst().ledgerValue().equals(CellDifferences.NO_ROW);

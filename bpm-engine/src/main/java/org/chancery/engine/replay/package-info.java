@@ -1,5 +1,2 @@
-/**
- * Brings a database to the ledger's head: genesis, catch-up, rebuild, and the comparison of a rebuilt state with the
- * live one (I3).
- */
+/** Keeps a database in sync with the ledger: genesis, catch-up, rebuild and integrity checks (I3). */
 package org.chancery.engine.replay;

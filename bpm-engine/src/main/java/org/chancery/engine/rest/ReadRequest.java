@@ -9,7 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 
-/** A request whose body was read already and is handed on from memory. */
+/** A request whose body has already been read and is served from memory. */
 final class ReadRequest extends HttpServletRequestWrapper {
 
     private final byte[] body;

@@ -27,8 +27,9 @@ import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.history.HistoricProcessInstance;
 
 /**
- * Acts that must not differ from the console's: filing an application, taking, giving back and completing a task; they
- * go through the faces and answer as Operaton's own resources do. And acts on jobs, whose refusal must be told.
+ * Handles the REST commands that must behave as in the console: submitting an application, and claiming, releasing and
+ * completing a task. They call the services and respond in Operaton's format. Also handles job commands, to preserve
+ * their rejection reasons.
  */
 public final class RestActs {
 
@@ -45,14 +46,14 @@ public final class RestActs {
         this.shards = shards;
     }
 
-    /** Whether a call is one of those that go through the faces. */
+    /** Returns whether the request is delegated to the services. */
     public static boolean goesToFaces(String method, RestAddress address) {
         return "POST".equals(method)
                 && (START.matcher(address.path()).matches()
                         || TASK.matcher(address.path()).matches());
     }
 
-    /** @return whether the call was such an act and has been answered */
+    /** @return whether the request was handled and a response written */
     boolean answered(
             Actor actor, RestAddress address, HttpServletRequest request, RestBody body, HttpServletResponse response)
             throws IOException {
@@ -96,8 +97,8 @@ public final class RestActs {
         String key = Optional.ofNullable(request.getHeader("Idempotency-Key"))
                 .orElseGet(() -> UUID.randomUUID().toString());
         String number = cases.start(actor, service, body.variables(), key);
-        String shard = shards.ofCase(number); // its jurisdiction's, whichever was asked
-        // If it was filed before, or by another node, no commit on this thread has told the leaf.
+        String shard = shards.ofCase(number); // the jurisdiction's shard, which may not be the requested one
+        // For a repeated or forwarded submission, no commit on this thread has set the leaf header.
         if (!shard.equals(asked) || !response.containsHeader(Trace.LEAF)) {
             String ledger = shard.equals(Shards.MAIN) ? "" : shard + "=";
             cases.trail(actor, number).stream()
@@ -148,14 +149,14 @@ public final class RestActs {
         }
     }
 
-    /** What would be ignored is refused: a caller must not believe that it was done. */
+    /** Rejects members that would be ignored, so that the client does not assume they took effect. */
     private static void onlyHeeded(RestBody body, String... known) {
         body.besides(Set.of(known)).ifPresent(member -> {
             throw new NotPermitted("rest.member", Map.of("member", member));
         });
     }
 
-    /** Operaton's own resource forgets why the engine refused. */
+    /** Operaton's own resource loses the reason for a rejection. */
     private static void job(ManagementService jobs, String jobId, String act, RestBody body) {
         if (jobs.createJobQuery().jobId(jobId).count() == 0) {
             throw new EngineException.NotFound("job", jobId);

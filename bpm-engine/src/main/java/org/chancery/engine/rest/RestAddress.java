@@ -5,16 +5,16 @@ import java.util.regex.Pattern;
 import org.chancery.engine.Shards;
 
 /**
- * An address below {@code /engine-rest}. As Operaton does with several engines, {@code engine/NAME/} in front chooses the
- * shard; without it the main one is meant.
+ * A path below {@code /engine-rest}. As with Operaton's named engines, the prefix {@code engine/NAME/} selects a shard;
+ * the default is the main shard.
  *
- * @param path what is asked of the shard, without a slash in front
+ * @param path the path within the shard, without a leading slash
  */
 public record RestAddress(String shard, String path) {
 
     private static final Pattern NAMED = Pattern.compile("engine/(" + Shards.NAME + ")/(.+)");
 
-    /** @param below decoded, with a slash in front or without */
+    /** @param below the decoded path, with or without a leading slash */
     public static RestAddress of(String below) {
         String path = below.startsWith("/") ? below.substring(1) : below;
         Matcher named = NAMED.matcher(path);

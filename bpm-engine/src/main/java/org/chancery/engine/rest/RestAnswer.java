@@ -15,11 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An answer to a call that was refused: Operaton's two members {@code type} and {@code message}, and besides them
- * {@code reason} (a message code), {@code details} and {@code problems}.
+ * An error response. It has Operaton's members {@code type} and {@code message}, plus {@code reason} (a message code),
+ * {@code details} and {@code problems}.
  *
- * @param status HTTP status
- * @param retryAfter seconds after which trying again makes sense
+ * @param status the HTTP status
+ * @param retryAfter the seconds to wait before a retry
  */
 record RestAnswer(int status, Optional<Integer> retryAfter, Map<String, Object> body) {
 
@@ -45,7 +45,7 @@ record RestAnswer(int status, Optional<Integer> retryAfter, Map<String, Object> 
             case EngineException.InvalidInput e -> new RestAnswer(400, Optional.empty(), body);
             case EngineException.ModelRefused e -> new RestAnswer(403, Optional.empty(), body);
             case EngineException.Failed e -> {
-                LOG.error("A command failed in the engine", e); // the answer names no cause, so the log must
+                LOG.error("A command failed in the engine", e); // the response omits the cause, so log it
                 yield new RestAnswer(500, Optional.empty(), body);
             }
         };

@@ -13,19 +13,19 @@ import java.util.Set;
 import org.chancery.engine.form.FormSchema;
 
 /**
- * A JSON body, read once.
+ * A parsed JSON request body.
  *
- * @param json the tree; missing if the body is empty
+ * @param json the tree; a missing node if the body is empty
  */
 record RestBody(JsonNode json) {
 
-    /** Largest JSON body in bytes; forms are far smaller. */
+    /** Maximum size of a JSON body; forms are far smaller. */
     static final int MAX_BYTES = 512 * 1024;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Set<String> REFUSED_TYPES = Set.of("object", "file", "bytes", "serializable");
 
-    /** Why a body is refused: its status, message code and details. */
+    /** Thrown for a rejected body, with an HTTP status. The message is a message code. */
     static final class Unreadable extends Exception {
         private final int status;
 
@@ -55,17 +55,17 @@ record RestBody(JsonNode json) {
         }
     }
 
-    /** Whether some typed value in it would be a Java object, a file or bytes. */
+    /** Returns whether any typed value is a Java object, a file or bytes. */
     boolean holdsJavaObjects() {
         return holdsJavaObjects(json);
     }
 
-    /** Whether it would set a variable that only the filing of a case sets. */
+    /** Returns whether the body sets a variable that only the submission of a case may set. */
     boolean setsReserved() {
         return setsReserved(json);
     }
 
-    /** Whatever Operaton calls them ({@code processVariablesLocal}, …), and wherever they stand. */
+    /** Checks all variable members ({@code processVariablesLocal}, …) at any depth. */
     private static boolean setsReserved(JsonNode node) {
         for (Map.Entry<String, JsonNode> member : node.properties()) {
             boolean variables = member.getKey().toLowerCase(Locale.ROOT).contains("variables");
@@ -99,7 +99,7 @@ record RestBody(JsonNode json) {
         return false;
     }
 
-    /** {@code {"variables": {"name": {"value": …}}}} as name to value. */
+    /** Converts {@code {"variables": {"name": {"value": …}}}} to a map from name to value. */
     Map<String, Object> variables() {
         Map<String, Object> values = new HashMap<>();
         json.path("variables")
@@ -109,7 +109,7 @@ record RestBody(JsonNode json) {
         return values;
     }
 
-    /** The first member that asks for something and is none of these; what is false, null or empty asks for nothing. */
+    /** Returns the first unknown member, ignoring those that are false, null or empty. */
     Optional<String> besides(Set<String> known) {
         return json.properties().stream()
                 .filter(member -> !known.contains(member.getKey()) && asks(member.getValue()))
@@ -129,7 +129,7 @@ record RestBody(JsonNode json) {
         return Optional.ofNullable(json.path(member).textValue());
     }
 
-    /** The body as bytes again. */
+    /** Serialises the body. */
     byte[] bytes() throws IOException {
         return json.isMissingNode() ? new byte[0] : JSON.writeValueAsBytes(json);
     }

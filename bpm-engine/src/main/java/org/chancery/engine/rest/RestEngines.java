@@ -9,8 +9,8 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.rest.spi.ProcessEngineProvider;
 
 /**
- * Names the engines that Operaton's resources speak for; found by {@link java.util.ServiceLoader}, hence public and
- * static. One node per JVM serves REST: the one that opened it last.
+ * Provides the shards' engines to Operaton's resources. Loaded by {@link java.util.ServiceLoader}, so it is public and
+ * its state is static. Only one node per JVM serves REST: the last to register.
  */
 public final class RestEngines implements ProcessEngineProvider {
 
@@ -29,7 +29,7 @@ public final class RestEngines implements ProcessEngineProvider {
     public ProcessEngine getProcessEngine(String name) {
         return Optional.ofNullable(SERVED.get())
                 .flatMap(shards -> shards.engine(name))
-                .orElse(null); // as the interface demands where there is none
+                .orElse(null); // the interface requires null for an unknown engine
     }
 
     @Override

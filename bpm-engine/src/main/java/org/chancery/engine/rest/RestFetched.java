@@ -9,9 +9,8 @@ import org.chancery.engine.model.DeployedFiles;
 import org.operaton.bpm.engine.rest.dto.externaltask.LockedExternalTaskDto;
 
 /**
- * Of what Operaton hands out with work that was fetched, leaves the variables that the model lists for the task in the
- * extension property {@code workerInputs}; without that list there are none. Which task it will be is not known before,
- * so this cannot be asked of the request.
+ * Limits the variables of fetched external tasks to those in the task's {@code workerInputs} property; none by default.
+ * This is a response filter because the tasks are not known when the request arrives.
  */
 final class RestFetched implements ContainerResponseFilter {
 

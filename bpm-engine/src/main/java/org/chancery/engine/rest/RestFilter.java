@@ -21,13 +21,12 @@ import org.chancery.engine.identity.Acting;
 import org.operaton.bpm.engine.IdentityService;
 
 /**
- * Stands before Operaton's resources: nobody without a name, nothing that is not offered, no Java objects; acts of
- * people go to the faces, and workers ask and say no more than their part. Expects the caller's security to have entered
- * {@link Acting#as} around the chain.
+ * Guards Operaton's resources. It rejects anonymous requests, unsupported operations and Java objects, delegates user
+ * commands to the services, and restricts workers. The security layer must wrap the chain in {@link Acting#as}.
  */
 final class RestFilter implements Filter {
 
-    /** Largest body of a deployment in bytes. */
+    /** Maximum size of a deployment request body. */
     private static final int MAX_DEPLOYMENT_BYTES = 8 * 1024 * 1024;
 
     private final RestShards shards;
@@ -85,7 +84,7 @@ final class RestFilter implements Filter {
         }
     }
 
-    /** The engine would refuse it too, but only once it has read it, and where nothing can be recorded. */
+    /** The engine would also reject it, but only after parsing, where the attempt cannot be recorded. */
     private Optional<String> onlyEnacted() {
         return Optional.of(OnlyEnacted.REFUSAL)
                 .filter(code -> OnlyEnacted.guards(shards.named(Shards.MAIN).engine()));
@@ -124,7 +123,7 @@ final class RestFilter implements Filter {
         }
     }
 
-    /** The path below the servlet; empty if it is written so that two readers could read it differently. */
+    /** Returns the path below the servlet; empty if different parsers could interpret it differently. */
     private static Optional<String> path(HttpServletRequest request) {
         String raw = request.getRequestURI();
         boolean plain = !raw.contains(";")

@@ -22,7 +22,7 @@ import org.operaton.bpm.engine.rest.mapper.MultipartPayloadProvider;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What serves {@code /engine-rest/*}: see {@link org.chancery.engine.EngineRest}. */
+/** The servlet, filter and listener for {@code /engine-rest/*}; see {@link org.chancery.engine.EngineRest}. */
 public final class RestParts {
 
     private static final Logger LOG = LoggerFactory.getLogger(RestParts.class);
@@ -31,8 +31,8 @@ public final class RestParts {
     private final RestFilter filter;
 
     /**
-     * @param cases files each application in the shard of its jurisdiction
-     * @param enactments is told of whoever is refused a change of the models
+     * @param cases submits each application to the shard of its jurisdiction
+     * @param enactments records rejected attempts to change models
      */
     public RestParts(RestShards shards, Cases cases, Enactments enactments) {
         this.shards = shards;
@@ -42,17 +42,17 @@ public final class RestParts {
     private static void refused(Enactments enactments, Actor actor) {
         try {
             enactments.refused(actor, Enactments.Way.REST);
-        } catch (EngineException unrecorded) { // the refusal stands
+        } catch (EngineException unrecorded) { // the request is rejected anyway
             LOG.warn("A rejected deployment could not be recorded: {}", unrecorded.toString());
         }
     }
 
-    /** Operaton's resources. The engine asked last in this JVM is the one served. */
+    /** Returns the servlet with Operaton's resources. The last call in a JVM determines which engine is served. */
     public Servlet servlet() {
         RestEngines.serve(shards);
         ResourceConfig resources = new ResourceConfig()
                 .registerClasses(OperatonRestResources.getResourceClasses())
-                // Operaton's own set, but for its exception mappers: ours know the gate's refusals
+                // Operaton's providers, except its exception mappers; ours also handle the gate's rejections
                 .registerClasses(Set.of(
                         JacksonConfigurator.class,
                         JsonMappingExceptionHandler.class,
@@ -70,7 +70,7 @@ public final class RestParts {
         return filter;
     }
 
-    /** Must be told of the context's start and end: workers that wait for work are let go then. */
+    /** Returns a listener that must be registered with the servlet context. It ends long polls on shutdown. */
     public ServletContextListener listener() {
         return new FetchAndLockContextListener();
     }

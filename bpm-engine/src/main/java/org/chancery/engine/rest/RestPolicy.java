@@ -9,53 +9,52 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.identity.Duty;
 
 /**
- * What of Operaton's REST API is offered, to whom, and why the rest is not. What is not offered is refused, so an
- * operation that a newer Operaton adds is closed until somebody opens it here.
+ * Defines which operations of Operaton's REST API are available, and to whom. Everything else is denied, including
+ * operations added by newer Operaton versions.
  *
  * <table>
- *   <caption>Refused on purpose with status 403</caption>
- *   <tr><th>what</th><th>why</th></tr>
- *   <tr><td>any deployment, unless the operator allows direct ones</td><td>a model comes into force by two
- *       persons</td></tr>
- *   <tr><td>deployments with scripts or class names</td><td>models reach code only as named work</td></tr>
- *   <tr><td>users, groups, tenants, authorizations</td><td>accounts are kept outside the engine</td></tr>
- *   <tr><td>filters</td><td>could carry expressions</td></tr>
- *   <tr><td>telemetry, metrics, schema log</td><td>switched off; the schema is the ledger's</td></tr>
- *   <tr><td>history cleanup and deletion; any deletion</td><td>history is part of the ledger's state</td></tr>
- *   <tr><td>modification, migration, restart, variable writes</td><td>would go round duties</td></tr>
- *   <tr><td>delegation, BPMN errors of user tasks, identity links</td><td>would go round duties</td></tr>
- *   <tr><td>Java objects, files and bytes as variables</td><td>variables are small and typed</td></tr>
- *   <tr><td>running, moving or setting the retries of a timer before it is due</td><td>a deadline is nobody's to
- *       bring forward</td></tr>
- *   <tr><td>claiming for somebody else; members that would be ignored: {@code withVariablesInReturn}, start
- *       instructions, skipping of listeners, a due date beside retries</td><td>a caller must not believe that it was
- *       done</td></tr>
- *   <tr><td>work of a topic that is neither the organisation of the worker's account nor begins with it and {@code -};
- *       messages and signals that are not named so; the same for administrators, who work for nobody</td><td>as with
- *       clerks, one organisation's work is not another's</td></tr>
- *   <tr><td>work of a topic that begins with {@code twin-}</td><td>only the twin says what the city reports</td></tr>
- *   <tr><td>with work that is fetched: variables that the model does not list in {@code workerInputs}; choosing work by
- *       the values of variables; lists of work</td><td>a worker reads of a case what its part needs</td></tr>
- *   <tr><td>a worker's variables that the model does not list in {@code workerResults}, its error codes that the model
- *       does not declare, variables of messages and signals and {@code variablesInResultEnabled}</td><td>they would go
- *       round the model</td></tr>
- *   <tr><td>a worker's words: {@code errorMessage} and {@code errorDetails} are dropped</td><td>they may quote a
- *       citizen and would outlive every erasure</td></tr>
- *   <tr><td>{@code deployment-activation-time}, and any other part of a deployment that is neither a file nor
- *       documented</td><td>a model is in force from its deployment on</td></tr>
- *   <tr><td>batches, CMMN, engines that are no shards</td><td>not part of the product</td></tr>
+ * <caption>Deliberately rejected with status 403</caption>
+ *   <tr><th>request</th><th>reason</th></tr>
+ *   <tr><td>any deployment, unless the operator allows direct deployments</td><td>a release needs two people</td></tr>
+ *   <tr><td>deployments with scripts or class names</td><td>models may call only registered handlers</td></tr>
+ *   <tr><td>users, groups, tenants, authorizations</td><td>accounts are managed outside the engine</td></tr>
+ *   <tr><td>filters</td><td>they can contain expressions</td></tr>
+ *   <tr><td>telemetry, metrics, schema log</td><td>disabled; the ledger controls the schema</td></tr>
+ *   <tr><td>history cleanup; any deletion</td><td>history is part of the ledger's state</td></tr>
+ *   <tr><td>modification, migration, restart, variable writes</td><td>they would bypass task authorisation</td></tr>
+ *   <tr><td>delegation, BPMN errors of user tasks, identity links</td><td>they would bypass task
+ *       authorisation</td></tr>
+ *   <tr><td>Java objects, files and bytes as variables</td><td>variables must be small and typed</td></tr>
+ *   <tr><td>executing, rescheduling or setting the retries of a timer before it is due</td><td>deadlines cannot be
+ *       brought forward</td></tr>
+ *   <tr><td>claiming for another user; members that would be ignored: {@code withVariablesInReturn}, start
+ *       instructions, skipping listeners, a due date with retries</td><td>the client must not assume that they took
+ *       effect</td></tr>
+ *   <tr><td>topics, messages and signals whose name is not the worker's organisation code, alone or followed by
+ *       {@code -}; administrators do not count as workers</td><td>as with clerks, tasks belong to one
+ *       organisation</td></tr>
+ *   <tr><td>topics that start with {@code twin-}</td><td>only the twin may report city data</td></tr>
+ *   <tr><td>for workers: variables not listed in {@code workerInputs}; fetching by variable values; task
+ *       lists</td><td>a worker reads only the data that its task needs</td></tr>
+ *   <tr><td>worker variables not listed in {@code workerResults}, undeclared error codes, variables on messages and
+ *       signals, {@code variablesInResultEnabled}</td><td>they would bypass the model</td></tr>
+ *   <tr><td>free text from workers: {@code errorMessage} and {@code errorDetails} are dropped</td><td>it may quote
+ *       personal data and would survive erasure</td></tr>
+ *   <tr><td>{@code deployment-activation-time}, and any other deployment part that is neither a file nor
+ *       documented</td><td>a model is active from its deployment</td></tr>
+ *   <tr><td>batches, CMMN, engines other than shards</td><td>not supported</td></tr>
  * </table>
  */
 public final class RestPolicy {
 
-    /** Who may use an operation. */
+    /** The users who may call an operation. */
     private enum Who {
-        /** Anyone with a name; the engine's own duties decide. */
+        /** Any authenticated user; the engine authorises the command. */
         ANYONE,
         READERS,
         VERSION_READERS,
         WORKERS,
-        /** Also those who take work back from a worker that is gone. */
+        /** Workers, and administrators who release the lock of a failed worker. */
         UNLOCKERS,
         ANALYSTS,
         ADMINISTRATORS
@@ -66,7 +65,7 @@ public final class RestPolicy {
     private record Refusal(Pattern path, String reason) {}
 
     private static final String ID = "[^/]+";
-    /** What a client asks before its first call. What a worker needs of a case, it gets with the task it locks. */
+    /** Endpoints that clients probe on startup. Workers get case data only with the tasks they lock. */
     private static final String VERSION = "version|engine";
 
     private static final String READ = "process-definition|process-instance|execution|task|variable-instance|history"
@@ -92,7 +91,7 @@ public final class RestPolicy {
             offer("PUT", "(job|external-task)/" + ID + "/retries", Who.ADMINISTRATORS),
             offer("POST", "job/" + ID + "/execute", Who.ADMINISTRATORS));
 
-    /** The first that fits names the reason; all of these win over what is offered. */
+    /** Deny rules take precedence over allow rules. The first match gives the reason. */
     private static final List<Refusal> REFUSED = List.of(
             refusal("engine/.+", "rest.named-engine"),
             refusal("(user|group|tenant|authorization|identity)(/.*)?", "rest.identity"),
@@ -112,7 +111,7 @@ public final class RestPolicy {
             refusal("case-(definition|instance|execution)(/.*)?", "rest.cmmn"),
             refusal("history/case-.*", "rest.cmmn"));
 
-    /** Reasons for writes that are neither offered nor refused by their path alone. */
+    /** Specific reasons for writes that match no allow or deny rule. */
     private static final List<Refusal> WRITES = List.of(
             refusal(
                     "(process-instance|execution|task|variable-instance)/(" + ID
@@ -125,7 +124,7 @@ public final class RestPolicy {
 
     private RestPolicy() {}
 
-    /** Whether a call would deploy, or change or delete what is deployed; offered or not. */
+    /** Returns whether a request would create, change or delete a deployment, whether allowed or not. */
     static boolean changesModels(String method, String path) {
         return switch (method) {
             case "POST" -> path.startsWith("deployment/");
@@ -136,8 +135,8 @@ public final class RestPolicy {
     }
 
     /**
-     * @param path see {@link RestAddress#path}: all shards have the same policy
-     * @return the message code of the reason for refusing it, or empty if it may pass
+     * @param path see {@link RestAddress#path}; all shards share one policy
+     * @return the message code of the rejection, or empty if the request is allowed
      */
     static Optional<String> refusal(Actor actor, String method, String path) {
         Optional<String> refused = reason(REFUSED, path);

@@ -14,8 +14,8 @@ import org.operaton.bpm.engine.OptimisticLockingException;
 import org.operaton.bpm.engine.rest.exception.ExceptionHandlerHelper;
 
 /**
- * Answers for exceptions inside Operaton's resources: our refusals, however deep the engine wrapped them, in our words;
- * what the caller did wrong as Operaton says it; failures in neutral words.
+ * Maps exceptions from Operaton's resources to responses. Chancery's exceptions, however deeply wrapped, use Chancery's
+ * messages. Other client errors use Operaton's, and server errors get a generic message.
  */
 public final class RestRefusals implements ExceptionMapper<Throwable> {
 
@@ -29,7 +29,7 @@ public final class RestRefusals implements ExceptionMapper<Throwable> {
                 .orElseGet(() -> operatons(thrown));
     }
 
-    /** What failed inside the engine is told without its words: a database quotes its statements and their values. */
+    /** Omits the message of a server error, because database errors quote statements and values. */
     private Response operatons(Throwable thrown) {
         Response theirs = ExceptionHandlerHelper.getInstance().getResponse(thrown);
         return theirs.getStatus() < 500

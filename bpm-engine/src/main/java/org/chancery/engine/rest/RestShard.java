@@ -4,14 +4,14 @@ import org.chancery.engine.Tasks;
 import org.chancery.engine.model.DeployedFiles;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** What serves the calls to one shard. */
+/** The components that serve REST requests for one shard. */
 public record RestShard(ProcessEngine engine, Tasks tasks, DeployedFiles files) {
 
     public RestShard(ProcessEngine engine, Tasks tasks) {
         this(engine, tasks, new DeployedFiles(engine.getRepositoryService()));
     }
 
-    /** Rows of models may have been wrong: reads them again. */
+    /** Clears the cached models, in case they were read from corrupt rows. */
     public void forget() {
         files.forget();
     }

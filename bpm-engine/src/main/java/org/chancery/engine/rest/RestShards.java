@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
 import org.chancery.engine.Shards;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** The shards that are served; each is opened when it is first asked for. */
+/** The shards served over REST. Each is opened on first use. */
 public final class RestShards {
 
     private final Supplier<List<String>> names;
@@ -19,8 +19,8 @@ public final class RestShards {
     private final Map<String, RestShard> opened = new ConcurrentHashMap<>();
 
     /**
-     * @param ofCase name of the shard that a case's number belongs to
-     * @param opening may wait, and refuse, as {@link Shards#engine} does
+     * @param ofCase maps a case number to its shard name
+     * @param opening may block or throw, like {@link Shards#engine}
      */
     public RestShards(Supplier<List<String>> names, UnaryOperator<String> ofCase, Function<String, RestShard> opening) {
         this.names = names;
@@ -41,13 +41,13 @@ public final class RestShards {
     }
 
     RestShard named(String name) {
-        if (!opened.containsKey(name)) { // under no lock: a shard that does not start must hold up no other
+        if (!opened.containsKey(name)) { // no lock, so a shard that fails to start does not block others
             opened.putIfAbsent(name, opening.apply(name));
         }
         return opened.get(name);
     }
 
-    /** By its shard's name, as callers ask; or by its own, as Operaton's resources then ask among themselves. */
+    /** Finds an engine by shard name, as clients use, or by engine name, as Operaton's resources use internally. */
     Optional<ProcessEngine> engine(String name) {
         return names().contains(name)
                 ? Optional.of(named(name).engine())

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.MissingResourceException;
 import java.util.ResourceBundle;
 
-/** Plain words for message codes, in Chinese or English. */
+/** Resolves message codes to Chinese or English text. */
 final class RestTexts {
 
     private static final String BUNDLE = "org.chancery.engine.messages";
@@ -21,7 +21,7 @@ final class RestTexts {
             }
             return text;
         } catch (MissingResourceException e) {
-            return code; // a field check's own code, whose text its service brings
+            return code; // a custom field check's code, whose text is in its service's bundle
         }
     }
 }

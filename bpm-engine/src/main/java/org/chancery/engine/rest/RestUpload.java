@@ -15,12 +15,12 @@ import org.operaton.bpm.engine.rest.mapper.MultipartFormData;
 import org.operaton.bpm.engine.rest.mapper.MultipartPayloadProvider;
 
 /**
- * The parts of a deployment: files, and what is documented of it. Anything else is refused by name, first of all an
- * activation time: the model would be in force later than its record says.
+ * Allows only files and documented fields in a deployment request. In particular, it rejects an activation time, which
+ * would activate the model later than its record states.
  */
 final class RestUpload {
 
-    /** {@code tenant-id} is for the deployment guard to refuse. */
+    /** {@code tenant-id} is rejected later, by the deployment guard. */
     private static final Set<String> DOCUMENTED = Set.of(
             "deployment-name", "deployment-source", "enable-duplicate-filtering", "deploy-changed-only", "tenant-id");
 
@@ -29,9 +29,9 @@ final class RestUpload {
     private RestUpload() {}
 
     /**
-     * @param body the request's body; read here as Operaton's resource will read it
-     * @throws NotPermitted naming a part that is none of these
-     * @throws RestBody.Unreadable if it is no form of several parts
+     * @param body the request body, parsed in the same way as by Operaton's resource
+     * @throws NotPermitted with the name of a part that is not allowed
+     * @throws RestBody.Unreadable if the body is not a multipart form
      */
     static void confine(HttpServletRequest request, byte[] body) throws RestBody.Unreadable {
         MultipartFormData form = read(request, body);

@@ -19,28 +19,28 @@ import org.operaton.bpm.engine.rest.exception.InvalidRequestException;
 import org.operaton.bpm.engine.rest.spi.FetchAndLockHandler;
 
 /**
- * Long polling: a worker that finds no work waits for some. Operaton's own handler would lock it later, on a thread that
- * acts for nobody; here the request's own thread waits, so the record names the worker. Found by {@link
- * java.util.ServiceLoader}, hence public.
+ * Long polling for external tasks. Operaton's handler locks tasks on a background thread without an actor. This one
+ * blocks the request thread, so the record identifies the worker. Public because it is loaded by
+ * {@link java.util.ServiceLoader}.
  */
 public final class RestWaiting implements FetchAndLockHandler {
 
-    /** As Operaton: 30 minutes. */
+    /** 30 minutes, as in Operaton. */
     private static final long MOST_ASKED_MILLIS = 1_800_000;
 
-    /** Less than a standby waits for the leader's answer, and than proxies wait by default. Clients ask again. */
+    /** Below a standby's forwarding timeout and common proxy timeouts. Clients poll again. */
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
-    /** Nothing announces that a lock has run out, or the pause after a failure. */
+    /** Needed because no event signals an expired lock or retry timeout. */
     private static final long LOOK_AGAIN_MILLIS = 1_000;
 
-    /** New work of any topic wakes all who wait: on a busy day they would do nothing but look. */
+    /** A new task on any topic wakes all waiters, which would otherwise poll constantly under load. */
     private static final Duration BREATH = Duration.ofMillis(50);
 
-    /** Each holds one of the container's 200 threads. Further ones are answered at once. */
+    /** Each waiting request holds one of the container's 200 threads. Further requests return immediately. */
     private final Semaphore places = new Semaphore(64);
 
-    /** Operaton keeps one handler for all servers that a process ever starts. */
+    /** A counter, because Operaton shares one handler among all servers started in a JVM. */
     private final AtomicInteger stops = new AtomicInteger();
 
     @Override
@@ -103,11 +103,11 @@ public final class RestWaiting implements FetchAndLockHandler {
 
     @Override
     public void start() {
-        // it has no thread of its own
+        // no background thread to start
     }
 
     @Override
     public void contextInitialized(ServletContextEvent event) {
-        // and nothing to set
+        // nothing to configure
     }
 }

@@ -23,10 +23,11 @@ import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * What a worker outside may ask for and say: work of its own organisation's topics alone ({@link Duty#actsFor}), under
- * its own account's name, no variable but those that the model lists for the task in the extension property
- * {@code workerResults}, no error but those the model declares, and no free text, which the engine would keep for ever
- * and which may quote a citizen. Messages and signals are named like topics, bring no variables and take none away.
+ * Restricts requests from external workers. A worker may use only its own organisation's topics ({@link Duty#actsFor}),
+ * under its own account. It may set only the variables in the task's {@code workerResults} property and throw only
+ * declared errors. Free text is dropped, because it may quote personal data and would be stored permanently.
+ *
+ * <p>Messages and signals follow the naming rule for topics, and can neither set nor return variables.
  */
 final class RestWorkers {
 
@@ -36,7 +37,7 @@ final class RestWorkers {
     private static final String MESSAGE = "message";
     private static final Set<String> OTHERS = Set.of(FETCH, MESSAGE, "signal");
 
-    /** By what a topic's work may be chosen. Not by variables: who asks for one value after another learns it. */
+    /** Filtering by variable value is excluded, because repeated guesses would reveal the value. */
     private static final Set<String> CHOICE = Set.of(
             "topicName",
             "lockDuration",
@@ -51,7 +52,7 @@ final class RestWorkers {
             "includeExtensionProperties",
             "withoutTenantId");
 
-    /** A worker's own name for itself; the account's is put before it, and the column has 255 characters. */
+    /** The worker's own id. It is prefixed with the account, and the column has 255 characters. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._:@-]{1,120}");
 
     private final ProcessEngine engine;
@@ -63,9 +64,9 @@ final class RestWorkers {
     }
 
     /**
-     * Rewrites the body so that nothing else is left in it.
+     * Validates the request and removes disallowed content from the body.
      *
-     * @throws NotPermitted if it asks for what a worker may not do
+     * @throws NotPermitted if the worker may not make this request
      */
     void confine(Actor actor, String path, RestBody body) {
         Matcher task = TASK.matcher(path);
@@ -92,7 +93,7 @@ final class RestWorkers {
                 requireEverywhere(actor);
             }
         } else if (!body.json().isMissingNode()
-                && !(unlock && body.json().isNull())) { // as the client for Java sends it
+                && !(unlock && body.json().isNull())) { // the Java client sends null for unlock
             throw new NotPermitted("rest.not-offered", Map.of());
         }
         if (unlock) {
@@ -101,7 +102,7 @@ final class RestWorkers {
     }
 
     private static void own(Actor actor, String name) {
-        if (name.startsWith(Dispatch.TOPICS)) { // or readings could be made up, and no access be recorded
+        if (name.startsWith(Dispatch.TOPICS)) { // otherwise readings could be forged, and accesses would not be recorded
             throw new NotPermitted("rest.twin-topic", Map.of());
         }
         if (!Duty.actsFor(actor, name)) {
@@ -135,11 +136,11 @@ final class RestWorkers {
                 .singleResult());
     }
 
-    /** One account's worker neither reports nor gives back what another account's holds. */
+    /** Prefixes the worker id with the account, so a worker cannot use another account's locks. */
     private static void name(Actor actor, ObjectNode json) {
         JsonNode given = json.get("workerId");
         if (given == null) {
-            return; // Operaton says itself where one is needed
+            return; // Operaton reports a missing id where one is required
         }
         String account = account(actor);
         String name = given.asText().startsWith(account) ? given.asText().substring(account.length()) : given.asText();
@@ -182,7 +183,7 @@ final class RestWorkers {
         variables(json).findFirst().ifPresent(RestWorkers::refuse);
     }
 
-    /** Names of the variables that a body would set, whatever Operaton calls the member. */
+    /** Returns the names of the variables that the body would set, through any variables member. */
     private static Stream<String> variables(ObjectNode json) {
         return json.properties().stream()
                 .filter(member -> member.getKey().toLowerCase(Locale.ROOT).contains("variables"))

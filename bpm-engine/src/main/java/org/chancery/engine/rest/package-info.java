@@ -1,8 +1,8 @@
 /**
- * Operaton's REST API on {@code /engine-rest}, so that existing workers and tools work.
+ * Operaton's REST API on {@code /engine-rest}, for compatibility with existing workers and tools.
  *
- * <p>Every call names its actor and every write passes the gate. Starting a service and taking, giving back and
- * completing tasks go through the same faces as the console, with the same duties and the same checks of the form.
- * What is offered and what is refused on purpose is listed in {@link org.chancery.engine.rest.RestPolicy}.
+ * <p>Every request has an actor, and every write passes through the gate. Starting a case and claiming, releasing and
+ * completing tasks use the same services, authorisation and form validation as the console.
+ * {@link org.chancery.engine.rest.RestPolicy} lists the allowed and rejected operations.
  */
 package org.chancery.engine.rest;

@@ -20,11 +20,12 @@ import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.task.Task;
 
 /**
- * What a person may see of a case. The applicant sees all of it. A department sees the cases in which it has or had a
- * task: what the applicant entered, what its own forms show, and what the others decided, not what they wrote down
- * besides. Of personal fields it sees only those that its task's form shows, and only while that task is open.
- * Auditors, administrators, data officers and process operators see every case, without its personal fields; city
- * operators those of the city.
+ * Decides what a user may see of a case. The applicant sees everything. Auditors, administrators, data officers and
+ * process operators see all cases without personal fields; city operators see the city's cases.
+ *
+ * <p>A department sees the cases in which it has or had a task: the applicant's input, its own forms, and other
+ * departments' results but not their notes. It sees personal fields only if the form of one of its open tasks shows
+ * them.
  */
 public final class CaseRights {
 
@@ -37,15 +38,15 @@ public final class CaseRights {
     }
 
     /**
-     * How far a person sees into a case.
+     * The fields of a case that a user can see.
      *
-     * @param whole whether every personal field is shown
-     * @param personal personal fields that are shown besides
-     * @param open the other fields this person may know of; empty for all
+     * @param whole whether all personal fields are readable
+     * @param personal otherwise, the readable personal fields
+     * @param open the other visible fields; empty if unrestricted
      */
     public record Sight(boolean whole, Set<String> personal, Optional<Set<String>> open) {
 
-        /** @param name of a personal field, or of an entry of a list of persons */
+        /** @param name a personal field, or an entry in a list of persons */
         public boolean shows(String name) {
             return whole || personal.contains(FieldTable.field(name));
         }
@@ -54,22 +55,22 @@ public final class CaseRights {
             return knows(field.key());
         }
 
-        /** Whether a value of this name may be told, where it is not public. */
+        /** Returns whether the user may see the non-public value with this name. */
         public boolean knows(String name) {
             return open.map(keys -> keys.contains(FieldTable.field(name))).orElse(true);
         }
 
         /**
-         * Whether what a record withholds may be told.
+         * Returns whether the user may see a value from a record's private part.
          *
-         * @param path a variable's name, or {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}
+         * @param path a variable name, {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME} or {@code rules}
          */
         public boolean tells(String path) {
             return open.isEmpty() || !path.equals("rules") && knows(path.substring(path.indexOf('.') + 1));
         }
     }
 
-    /** @return empty if this person may not know of the case */
+    /** @return empty if the actor may not see the case */
     public Optional<Sight> sight(Actor actor, CaseFile file, CaseTable cases) {
         return publicSight(actor, file, cases)
                 .map(sight -> sight.whole() || sight.open().isEmpty() && !worked(actor, file, cases)
@@ -77,7 +78,7 @@ public final class CaseRights {
                         : new Sight(false, shownByOpenTasks(actor, file), sight.open()));
     }
 
-    /** The same without the personal fields that open tasks show, which take longest to find. */
+    /** Returns the visibility without the personal fields granted by open tasks, which are slow to determine. */
     public Optional<Sight> publicSight(Actor actor, CaseFile file, CaseTable cases) {
         boolean own = actor.personId().equals(file.applicant());
         if (own || seesAll(actor) || actor.is(Role.CITY_OPERATOR) && file.isExOfficio()) {
@@ -89,17 +90,17 @@ public final class CaseRights {
                 : Optional.empty();
     }
 
-    /** What any department would see of a case: the applicant's public fields, and what was decided. */
+    /** Returns what any department would see: the applicant's public fields and the results. */
     public Sight fromOutside(CaseFile file) {
         return new Sight(false, Set.of(), Optional.of(concern(Set.of(), file)));
     }
 
-    /** Whether a group in which this person works, or stands in, has or had a task in the case. */
+    /** Returns whether one of the actor's groups, including as a substitute, has or had a task in the case. */
     public static boolean worked(Actor actor, CaseFile file, CaseTable cases) {
         return cases.worked(file.rootId(), groups(actor, file, cases)) && !cases.recuses(file, actor);
     }
 
-    /** The groups for which this person works on such a case, in their own seat or as a deputy. */
+    /** Returns the groups in which the actor works on such a case, in person or as a substitute. */
     private static Set<String> groups(Actor actor, CaseFile file, CaseTable cases) {
         return Standing.of(actor).seats().stream()
                 .filter(seat -> seat.covers(file, cases))
@@ -107,7 +108,7 @@ public final class CaseRights {
                 .collect(Collectors.toSet());
     }
 
-    /** Fields of the applicant's forms and of this person's departments' forms, and what any department decided. */
+    /** Returns the fields of the applicant's and these departments' forms, plus all result fields. */
     private Set<String> concern(Set<String> departments, CaseFile file) {
         ProcessFile process = files.process(file.definitionId());
         Set<String> concern = new HashSet<>();
@@ -115,7 +116,7 @@ public final class CaseRights {
         process.taskForms().forEach((task, form) -> {
             Set<String> groups = process.taskGroups().getOrDefault(task, Set.of());
             boolean own = !Collections.disjoint(groups, departments);
-            // A form of the applicant also tells the applicant what the office found; that is not what they entered.
+            // An applicant's form may also show the office's findings, which are not the applicant's input.
             boolean entered = groups.isEmpty();
             fields(file, form).stream()
                     .filter(field -> own || field.result() || (entered && !field.readOnly()))

@@ -1,2 +1,2 @@
-/** What a person may see of a case. */
+/** Read access to cases and their fields. */
 package org.chancery.engine.rights;

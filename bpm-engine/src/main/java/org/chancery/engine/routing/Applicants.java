@@ -12,7 +12,7 @@ import org.chancery.engine.casefile.EngineKeys;
 import org.chancery.engine.shard.ShardKeys;
 import org.chancery.ledger.PersonKeys;
 
-/** Applicants, who alone among persons are the same in several shards; they have a key in each. */
+/** Looks up applicants across shards. They are the only data subjects shared by shards, and have a key in each. */
 public final class Applicants {
 
     private final RunningShards shards;
@@ -23,7 +23,7 @@ public final class Applicants {
         this.keys = new EngineKeys(keys);
     }
 
-    /** Whether they were erased, and in every shard that may have a case of theirs. */
+    /** Returns whether the person is erased in every shard that may have a case of theirs. */
     public boolean isErased(String person) {
         return isErasedSomewhere(person)
                 && notErased(person)
@@ -33,7 +33,7 @@ public final class Applicants {
                                 .isPresent());
     }
 
-    /** A case that runs may yet come to hold something about them. */
+    /** A running case counts as data, because it may still store some. */
     private static boolean isUnknown(Connection shard, String person) {
         CaseTable cases = new CaseTable(shard);
         return cases.firstAbout(person).isEmpty()
@@ -41,7 +41,10 @@ public final class Applicants {
                         .allMatch(file -> file.endedAt().isPresent());
     }
 
-    /** @throws EngineException.NotPermitted if they were erased in any shard: their account is about to lose its name */
+    /**
+     * @throws EngineException.NotPermitted if the person was erased in any shard; their account is about to be
+     *     anonymised
+     */
     void requireNotErased(String person) {
         if (isErasedSomewhere(person)) {
             throw new EngineException.NotPermitted("person.erased", Map.of());
@@ -49,9 +52,9 @@ public final class Applicants {
     }
 
     /**
-     * One case of each other shard that can still read something about them.
+     * Returns one case from each other shard that still has readable data about the person.
      *
-     * @throws EngineException.NotCurrent if a shard cannot be asked here
+     * @throws EngineException.NotCurrent if a shard is unavailable on this node
      */
     List<String> casesBeside(String caseNumber, String person) {
         return notErased(person)
@@ -71,7 +74,7 @@ public final class Applicants {
                 .filter(shard -> !ShardKeys.of(shard, keys).erased(person));
     }
 
-    /** The same one each time, so that a request that is repeated finds itself. */
+    /** Deterministic, so that a repeated request is recognised. */
     private Optional<String> aCase(String shard, String person) {
         return shards.copies().of(shard).read(rows -> new CaseTable(rows).firstAbout(person));
     }

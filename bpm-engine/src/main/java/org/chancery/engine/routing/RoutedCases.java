@@ -19,14 +19,14 @@ import org.chancery.engine.shard.ShardCopy;
 import org.chancery.ledger.CasePage;
 import org.chancery.ledger.Receipt;
 
-/** The cases of all shards. */
+/** Routes case commands to their shard and merges queries across shards. */
 public record RoutedCases(RunningShards shards, Applicants applicants) implements Cases {
 
     private static final Comparator<Summary> NEWEST_FIRST = Comparator.comparing(Summary::started)
             .thenComparing(Summary::number)
             .reversed();
 
-    /** The shard decides whether an application is its own; it may know better than this node did. */
+    /** The target shard verifies that it owns the jurisdiction, since this node's routing may be stale. */
     @Override
     public String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey) {
         Function<Engine, String> filing = owner -> {
@@ -60,8 +60,8 @@ public record RoutedCases(RunningShards shards, Applicants applicants) implement
     }
 
     /**
-     * Asked once the owner is known: then this node has all that was filed before the jurisdiction went there. Two shards
-     * may have taken one key for different applications; then the owner has the one that is repeated.
+     * Must be called after resolving the owner, so that this node has all submissions from before the jurisdiction
+     * moved. If two shards used the key for different applications, the owner's takes precedence.
      */
     private Optional<Engine> filedBefore(Engine owner, Actor actor, String idempotencyKey) {
         String key = OnceOnly.key(actor, idempotencyKey);
@@ -94,7 +94,7 @@ public record RoutedCases(RunningShards shards, Applicants applicants) implement
             page = cases.list(actor, query, found.size(), (int) Math.min(MOST, count - found.size()));
             found.addAll(page);
         } while (page.size() == MOST && found.size() < count);
-        return found.stream().distinct(); // what is filed meanwhile pushes one onto the next page
+        return found.stream().distinct(); // a concurrent submission shifts a case onto the next page
     }
 
     @Override

@@ -6,7 +6,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Deadlines;
 import org.chancery.engine.Limits;
 
-/** The deadlines of all shards. */
+/** Routes legal clock commands to their shard and merges deadline lists. */
 public record RoutedDeadlines(RunningShards shards) implements Deadlines {
 
     @Override

@@ -13,7 +13,9 @@ import org.chancery.engine.Availability;
 import org.chancery.engine.Dispatch;
 import org.chancery.engine.Engine;
 
-/** The city's own cases are the main shard's; but a step of any case may read the twin, at the node that leads its shard. */
+/**
+ * Routes the city's own cases to the main shard. Tasks that read the twin may be in any shard and run on its leader.
+ */
 public record RoutedDispatch(Dispatch main, RunningShards shards) implements Dispatch {
 
     @Override

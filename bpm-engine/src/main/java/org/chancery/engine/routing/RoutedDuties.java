@@ -4,7 +4,7 @@ import java.util.List;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Duties;
 
-/** The duties of all shards: a task is its shard's, the organisation is the main one's. */
+/** Routes task commands to the task's shard, and organisation commands to the main shard. */
 public record RoutedDuties(RunningShards shards) implements Duties {
 
     private Duties of(String taskId) {

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The erasures of all shards. Each shard decides on its own cases, so the erasure of an applicant is requested, and taken
- * back, in every shard that has some; data officers confirm each.
+ * Coordinates erasures across shards. Each shard decides for its own cases, so an applicant's erasure is requested, or
+ * withdrawn, in every shard with a case of theirs. Data officers confirm each one.
  */
 public record RoutedErasures(RunningShards shards, Applicants applicants) implements Erasures {
 
@@ -63,7 +63,7 @@ public record RoutedErasures(RunningShards shards, Applicants applicants) implem
         String id;
         try {
             id = request.apply(caseNumber);
-        } catch (EngineException.AlreadyDone done) { // an earlier call may not have reached the others
+        } catch (EngineException.AlreadyDone done) { // an earlier call may not have reached the other shards
             return inEach(others, request).stream().findFirst().orElseThrow(() -> done);
         }
         inEach(others, request);
@@ -80,7 +80,7 @@ public record RoutedErasures(RunningShards shards, Applicants applicants) implem
         });
     }
 
-    /** What waits in other shards of a request that this person made: ids by case number. */
+    /** Returns the actor's pending requests for the same person in other shards, as ids by case number. */
     private Map<String, String> requestedWith(Actor actor, String erasureId) {
         List<Erasure> own = shards.all().stream()
                 .flatMap(shard -> shards.engine(shard.name()).erasures().list(actor).stream())
@@ -95,7 +95,7 @@ public record RoutedErasures(RunningShards shards, Applicants applicants) implem
                 .collect(Collectors.toMap(Erasure::caseNumber, Erasure::id));
     }
 
-    /** @throws EngineException.NotPermitted naming the cases in which it failed; in the others it is done */
+    /** @throws EngineException.NotPermitted listing the cases that failed; the others succeeded */
     private static List<String> inEach(Collection<String> cases, UnaryOperator<String> act) {
         List<String> answers = new ArrayList<>();
         List<String> failed = new ArrayList<>();
@@ -122,7 +122,7 @@ public record RoutedErasures(RunningShards shards, Applicants applicants) implem
         return holding(erasureId).confirm(actor, erasureId);
     }
 
-    /** The applicant may have filed in another shard since the request; nobody is to believe them erased there. */
+    /** The applicant may have applied in another shard since the request, which would leave the erasure incomplete. */
     private void requireRequestedEverywhere(String erasureId) {
         if (!shards.catchUp(CATCHING_UP)) {
             throw new EngineException.NotCurrent(null);

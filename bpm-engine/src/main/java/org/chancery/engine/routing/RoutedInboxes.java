@@ -12,7 +12,7 @@ import org.chancery.engine.Cases.Summary;
 import org.chancery.engine.Inboxes;
 import org.chancery.engine.TaskIds;
 
-/** The inboxes of all shards as one. Saved filters and options belong to no case, and lie in the main shard. */
+/** Merges the inboxes of all shards. Saved filters and options have no case and are stored in the main shard. */
 public record RoutedInboxes(RunningShards shards) implements Inboxes {
 
     @Override

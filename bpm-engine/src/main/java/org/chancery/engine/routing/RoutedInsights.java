@@ -9,7 +9,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Insights;
 import org.chancery.engine.insight.Mining;
 
-/** The histories of all shards that run, one shard after the other. */
+/** Reads the case histories of all running shards in sequence. */
 public record RoutedInsights(RunningShards shards) implements Insights {
 
     @Override

@@ -6,8 +6,8 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Logins;
 
 /**
- * Log-ins belong to no case, so the main shard has them, under its keys. Somebody who had cases in other shards alone is
- * erased there: what is kept of them here is shown to nobody from then on.
+ * Routes logins to the main shard, which encrypts them with its keys. A person with cases only in other shards is
+ * erased there, so their login data in the main shard is hidden from then on.
  */
 public record RoutedLogins(RunningShards shards, Applicants applicants) implements Logins {
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Models;
 
-/** The main shard's models, which all others adopt under ids of their own. */
+/** Serves the main shard's models. Other shards copy them under their own definition ids. */
 public record RoutedModels(RunningShards shards) implements Models {
 
     @Override

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The notices of all shards. An address is kept in each shard that has a case of its applicant, under their key there: so
- * whatever erases them erases it.
+ * Merges the notifications of all shards. An address is stored in each shard with a case of the applicant, under their
+ * subject key in that shard, so erasure covers it.
  */
 public record RoutedNotices(RunningShards shards) implements Notices {
 
@@ -73,7 +73,9 @@ public record RoutedNotices(RunningShards shards) implements Notices {
                 .forEach(contact -> theirs.stream().skip(1).forEach(shard -> shard.sendTo(actor, contact)));
     }
 
-    /** Where a person's codes are kept and counted. For who has no case, the main shard says so. */
+    /**
+     * Returns the shard that stores the person's verification codes. Without a case, the main shard rejects the call.
+     */
     private Notices first(List<Notices> theirs) {
         return theirs.isEmpty() ? of(shards.main()) : theirs.getFirst();
     }
@@ -91,10 +93,12 @@ public record RoutedNotices(RunningShards shards) implements Notices {
         knowing(actor).forEach(shard -> shard.stopSending(actor, channel));
     }
 
-    /** @throws EngineException.NotCurrent if a shard does not run here: it would go on sending to the old address */
+    /**
+     * @throws EngineException.NotCurrent if a shard is not running on this node, since it would retain the old address
+     */
     private List<Notices> knowing(Actor actor) {
         List<Shards.Shard> all = shards.all();
-        all.forEach(shard -> shards.engine(shard.name())); // waits for one that was added a moment ago
+        all.forEach(shard -> shards.engine(shard.name())); // waits for a newly added shard
         return all.stream()
                 .map(Shards.Shard::name)
                 .filter(name -> shards.copies()
@@ -106,7 +110,10 @@ public record RoutedNotices(RunningShards shards) implements Notices {
                 .toList();
     }
 
-    /** The applicant has filed this case, which may be their first in its shard. The filing stands whatever happens. */
+    /**
+     * Copies the applicant's addresses to the new case's shard if it has none. A failure does not affect the
+     * submission.
+     */
     String filed(Actor actor, String caseNumber) {
         if (!shards.isOne()) {
             try {

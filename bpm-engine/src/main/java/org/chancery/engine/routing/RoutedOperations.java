@@ -16,7 +16,9 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Operations;
 import org.chancery.engine.operation.OperationDesk;
 
-/** The operations of all shards. A batch has a part, under the same id, in each shard that has items of it. */
+/**
+ * Routes administrative commands and merges results. A batch has one part, with the same id, in each shard with items.
+ */
 public record RoutedOperations(RunningShards shards) implements Operations {
 
     @Override
@@ -89,7 +91,7 @@ public record RoutedOperations(RunningShards shards) implements Operations {
         of(shards.ofCase(caseNumber)).suspend(actor, caseNumber, suspended, ground);
     }
 
-    /** The main shard comes first: its ids name the versions, and it knows whether a service takes applications. */
+    /** The main shard is merged first, so its definition ids and suspension state take precedence. */
     @Override
     public List<Service> services(Actor actor) {
         return merged(
@@ -132,7 +134,7 @@ public record RoutedOperations(RunningShards shards) implements Operations {
                 parts.stream().mapToLong(DryRun::left).sum());
     }
 
-    /** If one shard refuses, those before it have their parts; the same call orders the rest. */
+    /** Not atomic: if a shard rejects its part, earlier parts remain. Repeating the call creates the rest. */
     @Override
     public void order(Actor actor, String batch, DryRun shown, Ground ground) {
         Map<String, List<Item>> parts = shown.items().stream().collect(Collectors.groupingBy(Item::shard));
@@ -185,7 +187,7 @@ public record RoutedOperations(RunningShards shards) implements Operations {
                 .forEach(shard -> shard.steer(actor, batch, how, ground));
     }
 
-    /** If no shard can do it, the main one says why. */
+    /** Falls back to the main shard, which then reports the error. */
     private List<Operations> orMain(Stream<Operations> able) {
         List<Operations> found = able.toList();
         return found.isEmpty() ? List.of(of(shards.main())) : found;

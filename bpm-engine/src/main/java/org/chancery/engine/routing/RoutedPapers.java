@@ -8,7 +8,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.DocumentRules;
 import org.chancery.engine.Papers;
 
-/** The papers of all shards. */
+/** Routes documents, comments and drafts to their shard, and merges mentions. */
 public record RoutedPapers(RunningShards shards) implements Papers {
 
     @Override
@@ -33,7 +33,7 @@ public record RoutedPapers(RunningShards shards) implements Papers {
 
     @Override
     public String attachAbout(Actor actor, String caseNumber, String name, byte[] content, Set<String> about) {
-        return about.isEmpty() // goes on while a cluster rolls
+        return about.isEmpty() // the older command also works during a rolling upgrade
                 ? of(caseNumber).attach(actor, caseNumber, name, content)
                 : of(caseNumber).attachAbout(actor, caseNumber, name, content, about);
     }
@@ -50,7 +50,7 @@ public record RoutedPapers(RunningShards shards) implements Papers {
 
     @Override
     public String commentAbout(Actor actor, String caseNumber, String text, List<Actor> mentioned, Set<String> about) {
-        return about.isEmpty() // goes on while a cluster rolls
+        return about.isEmpty() // the older command also works during a rolling upgrade
                 ? of(caseNumber).comment(actor, caseNumber, text, mentioned)
                 : of(caseNumber).commentAbout(actor, caseNumber, text, mentioned, about);
     }

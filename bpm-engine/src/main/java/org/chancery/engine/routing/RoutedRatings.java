@@ -8,7 +8,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Ratings;
 
-/** The ratings of all shards. A rating and its follow-up live with the rated case. */
+/** Routes ratings and merges their counts. A rating and its follow-up are in the rated case's shard. */
 public record RoutedRatings(RunningShards shards) implements Ratings {
 
     @Override

@@ -5,7 +5,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Seals;
 import org.chancery.ledger.Judgement;
 
-/** The seals of the cases of all shards. */
+/** Routes certification requests to the case's shard. */
 public record RoutedSeals(RunningShards shards) implements Seals {
 
     @Override

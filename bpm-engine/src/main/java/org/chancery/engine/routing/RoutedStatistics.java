@@ -7,7 +7,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Statistics;
 import org.chancery.engine.statistics.Sums;
 
-/** The figures of all shards that run, as if they had been counted together. */
+/** Aggregates the statistics of all running shards. */
 public record RoutedStatistics(RunningShards shards) implements Statistics {
 
     @Override

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Tasks;
 
-/** The tasks of all shards. */
+/** Routes task commands to their shard and merges task lists. */
 public record RoutedTasks(RunningShards shards) implements Tasks {
 
     @Override

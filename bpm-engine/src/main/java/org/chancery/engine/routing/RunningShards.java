@@ -28,13 +28,15 @@ import org.chancery.ledger.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps an engine running for each shard that the main one tells of. One that cannot start keeps no other one. */
+/**
+ * Runs an engine for each shard registered in the main shard. A shard that fails to start does not affect the others.
+ */
 public final class RunningShards implements Shards, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RunningShards.class);
     private static final Duration PACE = Duration.ofMillis(500);
 
-    /** How long somebody waits for a shard that was added a moment ago: an election, a new database, an engine. */
+    /** Maximum wait for a newly added shard, which needs an election, a database and an engine. */
     private static final Duration STARTING = Duration.ofSeconds(20);
 
     private static final Duration CATCHING_UP = Duration.ofSeconds(2);
@@ -47,14 +49,14 @@ public final class RunningShards implements Shards, AutoCloseable {
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("shards").factory());
 
-    /** @param starting starts the engine of a shard over its ledger */
+    /** @param starting starts a shard's engine on its ledger */
     public RunningShards(Engine main, ShardCopies copies, BiFunction<String, Ledger, Engine> starting) {
         this.main = main;
         this.copies = copies;
         this.starting = starting;
     }
 
-    /** Returns when each shard that there is runs, or has failed once; those that come later start by themselves. */
+    /** Blocks until each existing shard has started or failed once. Shards added later start automatically. */
     public void start() {
         main.onChange(() -> changed.set(true));
         follow();
@@ -67,13 +69,13 @@ public final class RunningShards implements Shards, AutoCloseable {
             if (changed.getAndSet(false)) {
                 follow();
             }
-        } catch (RuntimeException e) { // what ails the main shard, it says itself
+        } catch (RuntimeException e) { // the main shard logs its own failures
             changed.set(true);
             LOG.debug("Cannot read the shard list; retrying", e);
         }
     }
 
-    /** Reads which there are now, and starts those that are new. */
+    /** Reloads the shard list and starts new shards. */
     Jurisdictions follow() {
         Jurisdictions now = copies.main().read(Jurisdictions::read);
         now.byShard().forEach(this::begin);
@@ -93,7 +95,7 @@ public final class RunningShards implements Shards, AutoCloseable {
                 .toList();
     }
 
-    /** The main one, then those that run and have their database. */
+    /** Returns the main engine, followed by the running engines whose database is available. */
     public List<Engine> engines() {
         return all().stream()
                 .flatMap(shard -> shard.engine().stream())
@@ -101,7 +103,7 @@ public final class RunningShards implements Shards, AutoCloseable {
                 .toList();
     }
 
-    /** As {@link Engine#catchUp}, all at once: one without a leader must not use up the others' time. */
+    /** Calls {@link Engine#catchUp} in parallel, so a shard without a leader does not use up the others' timeout. */
     public boolean catchUp(Duration atMost) {
         try (ExecutorService others = Executors.newVirtualThreadPerTaskExecutor()) {
             List<CompletableFuture<Boolean>> abreast = engines().stream()
@@ -128,7 +130,7 @@ public final class RunningShards implements Shards, AutoCloseable {
         return Optional.ofNullable(further.get(name)).map(shard -> shard.await(STARTING));
     }
 
-    /** Of a shard that another node has named, and this one may not have read of yet. */
+    /** Returns the engine of a shard that another node referred to and that this node may not know yet. */
     Engine named(String name) {
         main.catchUp(CATCHING_UP);
         return find(name).orElseThrow(() -> new EngineException.NotCurrent(null));
@@ -139,12 +141,12 @@ public final class RunningShards implements Shards, AutoCloseable {
         return ShardMarks.ofCase(caseNumber);
     }
 
-    /** That a case of no shard does not exist, the main one says as it does of any other. */
+    /** Falls back to the main shard for an unknown shard, which then reports the case as not found. */
     Engine ofCase(String caseNumber) {
         return find(of(caseNumber)).orElse(main);
     }
 
-    /** @param id of a task or a definition */
+    /** @param id a task or definition id */
     Engine ofId(String id) {
         return engine(further.keySet().stream()
                 .filter(name -> ShardMarks.drew(name, id))
@@ -152,7 +154,7 @@ public final class RunningShards implements Shards, AutoCloseable {
                 .orElse(MAIN));
     }
 
-    /** The shard whose rows say yes, among those that run. */
+    /** Returns the first running shard whose database satisfies the condition. */
     Optional<Engine> whose(Predicate<Connection> rows) {
         return allWhose(rows).findFirst();
     }
@@ -180,7 +182,7 @@ public final class RunningShards implements Shards, AutoCloseable {
         look();
     }
 
-    /** Stops the further ones, all at once. */
+    /** Stops the additional shards in parallel. */
     @Override
     public void close() {
         synchronized (this) {

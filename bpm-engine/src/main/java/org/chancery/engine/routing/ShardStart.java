@@ -17,7 +17,7 @@ import org.chancery.ledger.SideLedgers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts the engine of one further shard on a thread of its own, again until it runs, and stops it there. */
+/** Starts and stops the engine of an additional shard on a dedicated thread, retrying until it runs. */
 final class ShardStart {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShardStart.class);
@@ -25,7 +25,7 @@ final class ShardStart {
     private static final Duration STOPPING = Duration.ofSeconds(45);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(50);
 
-    /** For this node's voter to begin the ledger, which it reads of at about the same time. */
+    /** Time for this node's voter to open the shard's ledger, which it discovers at about the same time. */
     private static final Duration LEDGER = Duration.ofSeconds(30);
 
     private final String name;
@@ -96,12 +96,12 @@ final class ShardStart {
         return now;
     }
 
-    /** Waits for as long as the first attempt takes: a database may have to be rebuilt. */
+    /** Waits without a timeout, because the database may need a rebuild. */
     void awaitAttempt() {
         attempted.join();
     }
 
-    /** @throws EngineException.NotCurrent if it does not run; nobody waits for one that has failed before */
+    /** @throws EngineException.NotCurrent if the shard is not running; immediately if it has already failed */
     Engine await(Duration atMost) {
         happens(attempted, atMost);
         return now.engine()

@@ -1,5 +1,5 @@
 /**
- * The engine's faces over all shards (ADR 0028): what names a case, a task or a definition goes to its shard, and lists
- * are merged. Who may do what is decided there, never here.
+ * The engine's services across all shards (ADR 0028). Calls for a case, task or definition go to its shard, and lists
+ * are merged. Authorisation happens in the shards, never here.
  */
 package org.chancery.engine.routing;

@@ -4,7 +4,7 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 
-/** Who acts in scenarios. None of them has an account anywhere. */
+/** The fictitious actors of scenarios. None has a real account. */
 public final class Cast {
 
     public static final Actor APPLICANT = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
@@ -14,8 +14,8 @@ public final class Cast {
     private Cast() {}
 
     /**
-     * @param who a group, which is an organisation's code or begins with it; {@code amr#2} is a second person of that
-     *     group, for steps that are kept apart; {@code public} is the applicant
+     * @param who a group name, which equals or starts with an organisation code; {@code amr#2} is a second member, for
+     *     separation of duties; {@code public} is the applicant
      */
     public static Actor named(String who) {
         return who.equals(APPLICANT.organisation()) ? APPLICANT : member(who, Set.of(Role.CLERK));
@@ -25,7 +25,7 @@ public final class Cast {
         return member(who, Set.of(Role.CLERK, Role.SUPERVISOR));
     }
 
-    /** Of the organisation whose topic this is. */
+    /** Returns a worker of the organisation that owns the topic. */
     static Actor worker(String topic) {
         return member(topic.split("-", 2)[0] + "-worker", Set.of());
     }

@@ -12,13 +12,13 @@ import org.chancery.engine.Ratings;
 import org.chancery.engine.scenario.Scenario.Line;
 
 /**
- * A line that looks at a case.
+ * Evaluates a scenario line that asserts something about a case.
  *
- * @param actedAt the first leaf that the last act may have made
+ * @param actedAt the first leaf that the last action may have appended
  */
 record Expectation(Line line, PlayedCase seen, Moments moments, long actedAt) {
 
-    /** @throws Unmet with what was expected and what was found */
+    /** @throws Unmet with the expected and actual values */
     void check() {
         String first = line.blank(0);
         switch (line.sentence()) {
@@ -76,7 +76,7 @@ record Expectation(Line line, PlayedCase seen, Moments moments, long actedAt) {
         }
     }
 
-    /** Others may lie between them. */
+    /** Other elements may occur in between. */
     private static void inOrder(List<String> expected, List<String> found) {
         int met = 0;
         for (String element : found) {
@@ -97,7 +97,7 @@ record Expectation(Line line, PlayedCase seen, Moments moments, long actedAt) {
         return seen.leaves(known(step), "completed", "passed").size();
     }
 
-    /** What never happened could as well be a slip of the pen, or a step that was renamed. */
+    /** Rejects unknown steps, so that a typo or a renamed step does not pass as "never happened". */
     private String known(String step) {
         if (!seen.knows(step)) {
             throw new Unmet("scenario.no-such-step", "step", step);
@@ -105,7 +105,7 @@ record Expectation(Line line, PlayedCase seen, Moments moments, long actedAt) {
         return step;
     }
 
-    /** Whether all were open at once, and each was completed in a leaf of its own. */
+    /** Returns whether all steps were open at the same time and each was completed in its own leaf. */
     private boolean overlap(List<String> steps) {
         SortedSet<Long> opened = new TreeSet<>();
         SortedSet<Long> done = new TreeSet<>();

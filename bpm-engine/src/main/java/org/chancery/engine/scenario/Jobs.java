@@ -7,10 +7,12 @@ import org.chancery.engine.gate.GateRefused;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** Does by hand what a node's job executor and its rounds do. */
+/** Runs jobs and background tasks synchronously, in place of a node's job executor and scheduler. */
 record Jobs(Premises premises) {
 
-    /** The clock stops at each timer on its way: what one of them starts is counted from then, and may fall due too. */
+    /**
+     * Advances the clock from timer to timer, so that timers started on the way get the right time and can fire too.
+     */
     void passTo(Instant end) {
         for (Optional<Instant> due = next(); due.filter(end::isAfter).isPresent(); due = next()) {
             Instant after = due.orElseThrow().plusSeconds(1);
@@ -23,7 +25,7 @@ record Jobs(Premises premises) {
         settle();
     }
 
-    /** Until nothing is left to happen at this moment. */
+    /** Runs until nothing is due at the current time. */
     void settle() {
         do {
             while (due().isPresent()) {
@@ -33,7 +35,7 @@ record Jobs(Premises premises) {
         } while (due().isPresent());
     }
 
-    /** When the next job is due. */
+    /** Returns the due time of the next job. */
     Optional<Instant> next() {
         return first().map(this::dueAt);
     }
@@ -44,7 +46,7 @@ record Jobs(Premises premises) {
 
     private Optional<Job> first() {
         return premises.engine().getManagementService().createJobQuery().active().withRetriesLeft().list().stream()
-                .min(Comparator.comparing(this::dueAt).thenComparing(Job::getId)); // ids grow as they are made
+                .min(Comparator.comparing(this::dueAt).thenComparing(Job::getId)); // ids increase in creation order
     }
 
     private Instant dueAt(Job job) {

@@ -12,7 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.engine.Counting;
 
-/** Moments as scenarios write them: {@code 2026-11-23 09:00} in the office's zone; {@code close} is its closing time. */
+/**
+ * The time format of scenarios: {@code 2026-11-23 09:00} in the office's zone, or {@code close} for its closing time.
+ */
 record Moments(ZoneId zone, LocalTime closing) {
 
     private static final Moments WITHOUT_CALENDAR = new Moments(ZoneId.of("Asia/Shanghai"), LocalTime.of(18, 0));
@@ -35,7 +37,7 @@ record Moments(ZoneId zone, LocalTime closing) {
         throw new Unmet("scenario.moment", "text", text);
     }
 
-    /** To the minute. */
+    /** Formats with minute precision. */
     String write(Instant moment) {
         LocalDateTime local = LocalDateTime.ofInstant(moment, zone).truncatedTo(ChronoUnit.MINUTES);
         return local.toLocalDate() + " " + local.toLocalTime();

@@ -18,10 +18,10 @@ import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.task.Task;
 
-/** What can be done next where a scenario has come to, each with its form. */
+/** Finds the actions available at the current point of a scenario, each with its form. */
 record Offers(Play play) {
 
-    /** Of one group, of whom duties of two persons may bar some. */
+    /** Group members to try, since separation of duties may exclude some. */
     private static final int MOST_PERSONS = 9;
 
     private static final int MOST = 50;
@@ -46,7 +46,7 @@ record Offers(Play play) {
         return new Offer(Offer.Kind.APPLICATION, "", service, service, form, usual);
     }
 
-    /** To the first person who may take it. */
+    /** Returns the action for the first person who may claim the task. */
     private Optional<Offer> task(Task task) {
         Premises premises = play.office().premises();
         String group = Duty.of(premises.engine().getTaskService().getIdentityLinksForTask(task.getId()), null)
@@ -81,7 +81,7 @@ record Offers(Play play) {
         return new Offer(Offer.Kind.MESSAGE, "", name, name, form(Set.of()), Map.of());
     }
 
-    /** For those who have no form: a line of text for each name. */
+    /** Builds a form with one text field per name, for actions without a form. */
     private static String form(Set<String> names) {
         ObjectNode form =
                 JsonNodeFactory.instance.objectNode().put("type", "default").put("id", "report");

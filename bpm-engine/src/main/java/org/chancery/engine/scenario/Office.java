@@ -25,8 +25,8 @@ import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 
 /**
- * The acts of one scenario, each by the faces that people use, and the cases that they opened. After an act, all that is
- * due has happened. For one thread.
+ * Performs a scenario's actions through the same services as real users, and tracks the cases they start. All due jobs
+ * run after each action. Not thread-safe.
  */
 public final class Office {
 
@@ -46,7 +46,7 @@ public final class Office {
         return premises;
     }
 
-    /** The one that sentences are about. */
+    /** Returns the case that scenario lines refer to. */
     public PlayedCase current() {
         return filed().orElseThrow(() -> new Unmet("scenario.no-case"));
     }
@@ -55,7 +55,7 @@ public final class Office {
         return cases.isEmpty() ? Optional.empty() : Optional.of(cases.get(current));
     }
 
-    /** @param number from 1 */
+    /** @param number the 1-based case number within the scenario */
     void turnTo(int number) {
         if (number < 1 || number > cases.size()) {
             throw new Unmet("scenario.no-such-case", "cases", cases.size());
@@ -68,7 +68,7 @@ public final class Office {
         current = cases.size() - 1;
     }
 
-    /** Until a case is filed, the clock may also be set back. */
+    /** Sets the clock. It may move backwards only before the first case is started. */
     public void clock(Instant now) {
         if (!cases.isEmpty() && now.isBefore(premises.clock().instant())) {
             throw new Unmet(
@@ -86,7 +86,7 @@ public final class Office {
         jobs.settle();
     }
 
-    /** A case that nobody applies for. */
+    /** Starts a case without an applicant. */
     void open(String service, Map<String, Object> facts) {
         String key = UUID.randomUUID().toString();
         premises.dispatch().open(ControlRoom.TWIN, service, Values.asVariables(facts), key);
@@ -125,7 +125,7 @@ public final class Office {
         jobs.settle();
     }
 
-    /** A worker may report only what the model lists, as at the REST address. */
+    /** As in the REST API, a worker may set only the variables that the model lists. */
     void work(String step, Map<String, Object> values) {
         ExternalTask task = workAt(step);
         Set<String> listed = results(task);
@@ -185,13 +185,13 @@ public final class Office {
         jobs.settle();
     }
 
-    /** Something that is done to the legal clock of the case. */
+    /** Applies an action to the current case's legal clock. */
     void time(BiConsumer<Deadlines, String> act) {
         act.accept(premises.workplace().deadlines(), current().number());
         jobs.settle();
     }
 
-    /** Turns to the follow-up, if the rating opens one. */
+    /** Rates the current case and selects the follow-up case, if one is started. */
     public void rate(Ratings.Grade grade, String comment, String phone) {
         premises.workplace().ratings().rate(Cast.APPLICANT, current().number(), grade, comment, phone);
         current().rating().flatMap(Ratings.Rating::followUp).ifPresent(this::opened);

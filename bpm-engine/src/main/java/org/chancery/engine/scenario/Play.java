@@ -12,7 +12,7 @@ import org.chancery.engine.Ratings;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.scenario.Scenario.Line;
 
-/** Plays a scenario in an office, line by line, up to the first that does not hold. */
+/** Executes a scenario line by line, stopping at the first failure. */
 public final class Play {
 
     private final Office office;
@@ -21,8 +21,8 @@ public final class Play {
     private long actedAt;
 
     /**
-     * @param service key of the one that is tried
-     * @param usual the application that is filed 'as usual', unless the scenario gives its own
+     * @param service the key of the service under test
+     * @param usual the application submitted 'as usual', unless the scenario defines its own
      */
     public Play(Office office, String service, Optional<Scenario.Usual> usual) {
         this.office = office;
@@ -30,7 +30,7 @@ public final class Play {
         this.usual = usual;
     }
 
-    /** @return empty if every line held */
+    /** @return empty if every line passed */
     public Optional<Scenarios.Failure> run(Scenario scenario) {
         if (scenario.unreadable().isPresent()) {
             return scenario.unreadable();
@@ -51,12 +51,12 @@ public final class Play {
         return office;
     }
 
-    /** The first leaf that the last act may have made. */
+    /** Returns the first leaf that the last action may have appended. */
     long actedAt() {
         return actedAt;
     }
 
-    /** What is applied for where a line does not say. */
+    /** Returns the service to apply for if a line names none. */
     String usualService() {
         return usual.map(Scenario.Usual::service).filter(key -> !key.isEmpty()).orElse(service);
     }
@@ -119,7 +119,7 @@ public final class Play {
         return Objects.toString(Values.forForm(List.of(), line.values()).get(key), "");
     }
 
-    /** @param field the blank that names it; the next one names the problem */
+    /** @param field the index of the argument with the field name; the next argument is the error code */
     private static void refused(Line line, int field, Runnable act) {
         try {
             act.run();

@@ -24,7 +24,7 @@ import org.operaton.bpm.engine.repository.ProcessDefinition;
 import org.operaton.bpm.engine.runtime.EventSubscription;
 import org.operaton.bpm.engine.task.Task;
 
-/** What can be seen of one case of a scenario. What happened is read from the ledger, not from the engine's tables. */
+/** Queries the state of a case in a scenario. Its history is read from the ledger, not from the engine's tables. */
 public final class PlayedCase {
 
     private final Premises premises;
@@ -47,7 +47,7 @@ public final class PlayedCase {
         return view().summary();
     }
 
-    /** A variable of the case's own process, as text. */
+    /** Returns a variable of the root process as text. */
     public Optional<String> fact(String name) {
         return premises
                 .engine()
@@ -64,7 +64,7 @@ public final class PlayedCase {
                 .findFirst();
     }
 
-    /** The newest notice to its applicant. */
+    /** Returns the latest notification to the applicant. */
     public Optional<Notices.Notice> told() {
         return premises.workplace().notices().list(Cast.APPLICANT, Notices.MOST).stream()
                 .filter(notice -> notice.caseNumber().equals(number))
@@ -109,7 +109,7 @@ public final class PlayedCase {
                 .toList();
     }
 
-    /** The steps that wait for a person or a worker, each once, sorted. */
+    /** Returns the distinct steps that wait for a user or worker, sorted. */
     List<String> open() {
         return Stream.concat(
                         tasks().stream().map(Task::getTaskDefinitionKey),
@@ -119,7 +119,7 @@ public final class PlayedCase {
                 .toList();
     }
 
-    /** Its own process and all that it called, as far as they run. */
+    /** Returns the ids of the running root and called process instances. */
     private Stream<String> instances() {
         return premises
                 .engine()
@@ -138,7 +138,7 @@ public final class PlayedCase {
                 .rootId();
     }
 
-    /** Whether any process in force has such an element. */
+    /** Returns whether the latest version of any process has this element. */
     boolean knows(String element) {
         return inForce()
                 .map(process -> premises.models().diagram(process.getId()))
@@ -154,7 +154,7 @@ public final class PlayedCase {
         return premises.cases().trail(Cast.AUDITOR, number);
     }
 
-    /** The elements that it entered from this leaf on, in their order. */
+    /** Returns the elements entered from this leaf on, in order. */
     List<String> reached(long from) {
         Set<String> processes = inForce().map(ProcessDefinition::getKey).collect(Collectors.toSet());
         return trail().stream()
@@ -165,7 +165,7 @@ public final class PlayedCase {
                 .toList();
     }
 
-    /** The leaves in which an element had one of these transitions. */
+    /** Returns the leaves in which the element had one of these transitions. */
     List<Long> leaves(String element, String... transitions) {
         return trail().stream()
                 .filter(step ->
@@ -174,7 +174,7 @@ public final class PlayedCase {
                 .toList();
     }
 
-    /** By decision, the rows that were hit when it was last evaluated from this leaf on. */
+    /** Returns, by decision, the rules matched in its last evaluation from this leaf on. */
     Map<String, List<String>> rows(long from) {
         Map<String, List<String>> rows = new LinkedHashMap<>();
         for (Step step : trail()) {
@@ -189,7 +189,7 @@ public final class PlayedCase {
         return rows;
     }
 
-    /** Whether a clock runs for it, to whoever reads the public records. */
+    /** Returns whether the public records show a legal clock for the case. */
     boolean hasClock() {
         Ledger ledger = premises.ledger();
         LedgerJudge judge = new LedgerJudge(premises.models()::byHash, premises.clock());

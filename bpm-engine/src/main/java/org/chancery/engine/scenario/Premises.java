@@ -18,11 +18,11 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * The engine in which a scenario plays. Its jobs do not run by themselves.
+ * The engine in which a scenario runs. Its job executor is disabled.
  *
- * @param move sets its clock
- * @param round sees to what a leader sees to unasked, unless that happens anyway
- * @param insisting does something, and again if a real quorum was not there for it
+ * @param move sets the engine's clock
+ * @param round runs the leader's background tasks, unless they run automatically
+ * @param insisting runs an action, retrying if a real quorum is unavailable
  */
 public record Premises(
         Models models,

@@ -28,7 +28,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
 
-/** What files have to be reached, and how much of it a ledger's records tell of. */
+/** Computes which elements, flows and rules of a set of files the records of a ledger cover. */
 final class Reach {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -36,7 +36,7 @@ final class Reach {
             Pattern.compile("\\w+(Event|Task|Gateway|SubProcess)|task|subProcess|callActivity|transaction");
     private static final Set<String> REACHING = Set.of("started", "passed", "completed", "taken");
 
-    /** By the hash of their file and their id, as records name them. */
+    /** Keyed by file hash and id, as in records. */
     private final Map<List<String>, Part> parts = new HashMap<>();
 
     private final Set<String> processes = new LinkedHashSet<>();
@@ -50,7 +50,7 @@ final class Reach {
         try {
             read(file, ModelFiles.hash(text), ModelXml.parse(text.getBytes(StandardCharsets.UTF_8)));
         } catch (SAXException | IOException unreadable) {
-            return; // the deployment refuses it, and says why
+            return; // the deployment reports the error
         }
     }
 
@@ -80,7 +80,7 @@ final class Reach {
         };
     }
 
-    /** Keys of those that run. */
+    /** Returns the keys of the executable processes. */
     Set<String> processes() {
         return Collections.unmodifiableSet(processes);
     }
@@ -89,7 +89,7 @@ final class Reach {
         return new Coverage(Set.copyOf(parts.values()));
     }
 
-    /** By the cases of an engine, as the records from this leaf on tell it. */
+    /** Returns the coverage of the engine's records from this leaf on. */
     Coverage in(ThrowAwayEngine engine, long from) {
         return new Coverage(LongStream.range(from, engine.ledger().head().size())
                 .mapToObj(engine.ledger()::leaf)
@@ -99,7 +99,7 @@ final class Reach {
                 .collect(Collectors.toSet()));
     }
 
-    /** Transitions that are too long for the public part, and rows that it withholds, stand in the private one. */
+    /** Also reads the private part, which holds oversized transition lists and withheld rule matches. */
     private static List<List<String>> named(Leaf leaf, Optional<PrivatePart> part) {
         JsonNode record = tree(leaf.publicPart());
         JsonNode details = tree(part.map(PrivatePart::details).orElse(new byte[0]));

@@ -11,16 +11,16 @@ import org.chancery.engine.Scenarios.Offer;
 import org.chancery.engine.form.FormField;
 
 /**
- * Writes down a move, and what came of it. The move is played from the very lines that were written for it, so the text
- * cannot say anything else than what was done.
+ * Records an action and its outcome as scenario lines. The action is executed from the generated lines, so the text
+ * always matches what was done.
  *
- * @param language tag of the one in which it writes
+ * @param language the language tag of the output
  */
 record Recording(Play play, String language) {
 
     private static final String INDENT = "    ";
 
-    /** @return whole lines */
+    /** @return the lines, each terminated by a newline */
     String add(Move move) {
         List<String> before = standing();
         List<String> lines = new ArrayList<>(said(move));
@@ -53,7 +53,7 @@ record Recording(Play play, String language) {
         };
     }
 
-    /** In the form's order; not what it only shows, nor what was empty and stays so. */
+    /** Returns the values in form order, omitting read-only fields and those that stay empty. */
     private static Stream<String> entered(Offer offer, Map<String, Object> values) {
         return Office.fields(offer.form()).stream()
                 .filter(field -> !field.readOnly())
@@ -74,7 +74,7 @@ record Recording(Play play, String language) {
         return lines;
     }
 
-    /** All that holds of the case now; only what changes is written. */
+    /** Returns assertions for the whole current state. Only the changed ones are written. */
     private List<String> standing() {
         List<String> lines = new ArrayList<>();
         play.office().filed().ifPresent(seen -> {

@@ -13,18 +13,18 @@ import java.util.stream.Stream;
 import org.chancery.engine.Scenarios;
 
 /**
- * A scenario as a clerk would write it: one {@linkplain Sentence sentence} a line; below it, indented, the {@linkplain
- * Values values} entered in a form. Lines that begin with {@code #} are comments.
+ * A parsed scenario. Each line is a {@linkplain Sentence sentence}, optionally followed by indented form
+ * {@linkplain Values values}. Lines that start with {@code #} are comments.
  */
 public final class Scenario {
 
     static final int MOST_STEPS = 1_000;
     static final int LONGEST_SENTENCE = 5_000;
 
-    /** One sentence, what fills its blanks, and the values below it. */
+    /** A sentence with its arguments and values. */
     record Line(int number, String text, Sentence sentence, List<String> blanks, Map<String, Object> values) {
 
-        /** Empty if its wording has no such blank. */
+        /** Returns an argument; empty if the wording has none at this index. */
         String blank(int index) {
             return index < blanks.size() ? blanks.get(index) : "";
         }
@@ -44,13 +44,13 @@ public final class Scenario {
         }
     }
 
-    /** @param service empty for the one that is tried */
+    /** @param service empty for the service under test */
     public record Usual(String service, Map<String, Object> values) {}
 
     private final List<Line> lines = new ArrayList<>();
     private final Optional<Scenarios.Failure> unreadable;
 
-    /** Any text can be read; of the first line that is not understood, playing it tells. */
+    /** Never throws. The first syntax error is reported when the scenario runs. */
     public Scenario(String text) {
         unreadable = read(text.replace("\uFEFF", "").lines().iterator());
     }
@@ -101,7 +101,7 @@ public final class Scenario {
         return unreadable;
     }
 
-    /** The application that it gives as the usual one. */
+    /** Returns the scenario's 'usual application', if it defines one. */
     public Optional<Usual> usual() {
         return lines.stream()
                 .filter(line -> line.sentence() == Sentence.USUAL)
@@ -109,12 +109,12 @@ public final class Scenario {
                 .map(line -> new Usual(line.blank(0), Collections.unmodifiableMap(line.values())));
     }
 
-    /** Whether it gives the usual application for the other files, and says nothing else. */
+    /** Returns whether the file only defines the 'usual application' for other files. */
     public boolean isOnlyUsual() {
         return unreadable.isEmpty() && lines.size() == 1 && usual().isPresent();
     }
 
-    /** Of the first file that gives it for the others. */
+    /** Returns the 'usual application' of the first file that defines nothing else. */
     public static Optional<Usual> usualIn(Map<String, String> files) {
         return new TreeMap<>(files)
                 .values().stream()

@@ -29,7 +29,9 @@ import org.chancery.engine.throwaway.Turns;
 import org.operaton.bpm.engine.RepositoryService;
 import org.operaton.bpm.engine.repository.ProcessDefinition;
 
-/** The face of scenarios. Of the office it reads the models in force, and writes nothing. */
+/**
+ * Runs scenarios in sandbox engines. It reads only the deployed models from the live engine, and writes nothing to it.
+ */
 public final class ScenarioDesk implements Scenarios {
 
     private static final Failure TOO_SLOW = new Unmet("scenario.too-slow").at(0, "");
@@ -39,7 +41,7 @@ public final class ScenarioDesk implements Scenarios {
     private final DeployedModels models;
     private final Turns<ThrowAwayEngine> turns;
 
-    /** @param repository the office's, as are the models */
+    /** @param repository the live engine's repository, from which the models also come */
     public ScenarioDesk(EngineConfig config, RepositoryService repository, DeployedModels models, Above.Maker above) {
         this.config = config;
         this.repository = repository;
@@ -78,7 +80,7 @@ public final class ScenarioDesk implements Scenarios {
                     .map(failure -> failed(one.getKey(), failure))
                     .orElseGet(() -> play(others, tried, one.getKey(), one.getValue()));
             results.add(result);
-            // refused files are refused again, and what cannot be broken off must not take the other turn too
+            // skip the rest: rejected files would fail again, and a hung run must not occupy the other sandbox too
             hopeless = result.failure().filter(failure -> failure.line() == 0);
             if (!goOn.test(result, scenarios.size() - results.size())) {
                 break;
@@ -94,7 +96,7 @@ public final class ScenarioDesk implements Scenarios {
         return shared.keySet();
     }
 
-    /** It takes no engine to tell. One that says nothing proves nothing, and must not count as passed. */
+    /** Finds failures that need no engine. An empty scenario proves nothing and must not pass. */
     private static Optional<Failure> unplayable(Scenario scenario) {
         return scenario.unreadable()
                 .or(() -> Optional.of(new Unmet("scenario.empty").at(1, ""))
@@ -138,7 +140,7 @@ public final class ScenarioDesk implements Scenarios {
                     } catch (ModelRefused refused) {
                         return () -> failed.apply(
                                 Unmet.because(refused, "scenario.files-refused").at(0, ""));
-                    } catch (InvalidInput invalid) { // told outside the turn: the engine is sound, and is kept
+                    } catch (InvalidInput invalid) { // rethrow outside the pool, so that the healthy engine is reused
                         return () -> {
                             throw invalid;
                         };
@@ -153,7 +155,7 @@ public final class ScenarioDesk implements Scenarios {
                 files, new Reach(files), Scenario.usualIn(files.ending(ModelFiles.SCENARIO)), config.counting());
     }
 
-    /** The deployments in force that the files do not replace. */
+    /** Returns the current deployments that the files do not replace. */
     private List<ModelFiles> others(Trial.Tried tried) {
         Map<String, Edition.Deployed> byDeployment = new LinkedHashMap<>();
         Set<String> replaced = new HashSet<>();

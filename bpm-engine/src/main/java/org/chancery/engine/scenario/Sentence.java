@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * All that a scenario can say. This is the syntax of files that are kept for years, so it does not stand among the texts
- * that translators change. Each has wordings in English and in Chinese, parted by {@code |}, with their blanks in the same
- * order; a file may mix them. The first sentence that fits a line is meant.
+ * The sentences of the scenario language. They define the syntax of long-lived files, so they are not in the message
+ * bundles. Each has English and Chinese templates, separated by {@code |}, with placeholders in the same order; a file
+ * may mix languages. The first matching sentence wins.
  */
 enum Sentence {
     USUAL("the usual application|the usual application for <service>", "常规申请|<事项> 的常规申请"),
@@ -83,12 +83,12 @@ enum Sentence {
                 .toList();
     }
 
-    /** Whether it makes something happen; the others look at what has. */
+    /** Returns whether this is an action rather than an assertion. */
     boolean isAct() {
         return compareTo(BACK) <= 0;
     }
 
-    /** Whether values may stand below it. */
+    /** Returns whether indented values may follow the sentence. */
     boolean takesValues() {
         return switch (this) {
             case USUAL, OPENS, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE, RATES -> true;
@@ -97,12 +97,12 @@ enum Sentence {
         };
     }
 
-    /** @param languageTag {@code en}, or else Chinese */
+    /** @param languageTag {@code en}; any other value selects Chinese */
     List<String> wordings(String languageTag) {
         return languageTag.equals("en") ? english : chinese;
     }
 
-    /** What fills its blanks in a line, if the line is this sentence. */
+    /** Returns the arguments if the line matches this sentence. */
     Optional<List<String>> blanks(String line) {
         return patterns.stream()
                 .map(pattern -> pattern.matcher(line))
@@ -113,7 +113,7 @@ enum Sentence {
                         .toList());
     }
 
-    /** A line in the first wording that has so many blanks; an empty one counts as none. */
+    /** Formats a line with the first template that takes this many non-empty arguments. */
     String say(String languageTag, String... blanks) {
         List<String> given = Stream.of(blanks).filter(blank -> !blank.isEmpty()).toList();
         Iterator<String> next = given.iterator();
@@ -124,7 +124,7 @@ enum Sentence {
                 .orElseThrow();
     }
 
-    /** The three wordings that share most pairs of characters with a line which is none. */
+    /** Returns the three templates most similar to an unrecognised line, by shared character pairs. */
     static List<String> like(String line) {
         return Stream.of(values())
                 .flatMap(sentence -> Stream.concat(sentence.english.stream(), sentence.chinese.stream()))

@@ -21,7 +21,7 @@ import org.chancery.engine.Scenarios.Result;
 import org.chancery.engine.Scenarios.Scene;
 import org.chancery.engine.throwaway.ThrowAwayEngine;
 
-/** One scenario in a throw-away engine, which has begun with the files. */
+/** Runs one scenario in a sandbox engine in which the files are deployed. */
 final class Trial {
 
     private final ThrowAwayEngine engine;
@@ -30,7 +30,7 @@ final class Trial {
     private final Play play;
     private final long firstLeaf;
 
-    /** @throws ModelRefused if the files cannot be put in force */
+    /** @throws ModelRefused if the files cannot be deployed */
     Trial(ThrowAwayEngine engine, Tried tried) {
         engine.begin(tried.files());
         this.engine = engine;
@@ -40,10 +40,10 @@ final class Trial {
         this.firstLeaf = engine.ledger().head().size();
     }
 
-    /** What all scenarios of one run have in common. */
+    /** The inputs shared by all scenarios of a run. */
     record Tried(ModelFiles files, Reach reach, Optional<Scenario.Usual> usual, Optional<Counting> counting) {}
 
-    /** The first of the files' processes that can be applied for. */
+    /** Returns the first process in the files, preferring one that accepts applications. */
     private String service() {
         List<String> offered =
                 premises.models().services().stream().map(Models.Service::key).toList();
@@ -70,7 +70,7 @@ final class Trial {
         return engine.ranAway() ? new Unmet("scenario.endless").at(failure.line(), failure.text()) : failure;
     }
 
-    /** @throws InvalidInput if the move's values do not fit its form */
+    /** @throws InvalidInput if the action's values fail form validation */
     Scene scene(String text, Optional<Move> move, String languageTag) {
         Optional<Failure> failure = run(new Scenario(text));
         if (failure.isPresent()) {

@@ -11,7 +11,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Reason;
 
-/** A step of a scenario did not hold. */
+/** Thrown if a scenario step fails. */
 final class Unmet extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ final class Unmet extends RuntimeException {
 
     private final transient List<Reason> reasons;
 
-    /** @param details a name, its value, a name, … */
+    /** @param details alternating names and values */
     Unmet(String code, Object... details) {
         this(List.of(reason(code, details)), null);
     }
@@ -29,7 +29,7 @@ final class Unmet extends RuntimeException {
         this.reasons = reasons;
     }
 
-    /** What happened, and then the engine's reasons for it. */
+    /** Creates a failure with this code, followed by the engine's reasons. */
     static Unmet because(RuntimeException cause, String code, Object... details) {
         return new Unmet(
                 Stream.concat(Stream.of(reason(code, details)), why(cause).limit(MOST_REASONS))
@@ -37,7 +37,7 @@ final class Unmet extends RuntimeException {
                 cause);
     }
 
-    /** Whatever a step threw. */
+    /** Wraps any exception thrown by a step. */
     static Unmet of(RuntimeException thrown) {
         return thrown instanceof Unmet unmet ? unmet : because(thrown, "scenario.refused");
     }
@@ -46,7 +46,7 @@ final class Unmet extends RuntimeException {
         return new Scenarios.Failure(line, text, reasons);
     }
 
-    /** A value as a reason shows it. */
+    /** Formats a value for a failure message. */
     static String shown(Object value) {
         String text = switch (value) {
             case Optional<?> maybe -> maybe.map(Unmet::shown).orElse("");
@@ -64,7 +64,7 @@ final class Unmet extends RuntimeException {
         return new Reason("", code, Map.copyOf(named));
     }
 
-    /** All values here are invented, so the engine's own words may be shown: they name the expression that failed. */
+    /** Scenario data is fictitious, so the engine's messages may be shown; they identify the failing expression. */
     private static Stream<Reason> why(Throwable thrown) {
         return switch (thrown) {
             case EngineException.InvalidInput invalid ->

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.form.FormField;
 
 /**
- * The values below a sentence, read and written.
+ * Parses and formats the values below a sentence.
  *
  * <pre>
  * registrarDecision = grant
@@ -30,10 +30,10 @@ final class Values {
     private static final Pattern LINE = Pattern.compile("(\\S+) +(=|\\+=|\\+|:=)(?: +(.*))?", Pattern.DOTALL);
     private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\uFEFF]");
 
-    /** Takes a value of the usual application away. */
+    /** Keywords that remove a default value. */
     private static final Set<String> NOTHING = Set.of("nothing", "不填");
 
-    /** What is not to be taken for anything else; may be null. */
+    /** A value that is exempt from type inference; may be {@code null}. */
     private record Exact(Object value) {}
 
     private Values() {}
@@ -81,7 +81,7 @@ final class Values {
         }
     }
 
-    /** The usual ones, but these. */
+    /** Returns the defaults with the overrides applied. */
     static Map<String, Object> over(Map<String, Object> usual, Map<String, Object> own) {
         Map<String, Object> values = new LinkedHashMap<>(usual);
         values.putAll(own);
@@ -89,7 +89,7 @@ final class Values {
         return values;
     }
 
-    /** As a form would send them: of all that is written as text, the engine takes only a tick in no other way. */
+    /** Converts values to a form submission. Only booleans need conversion; the engine accepts the rest as text. */
     static Map<String, Object> forForm(List<FormField> fields, Map<?, ?> values) {
         Map<String, Object> sent = new LinkedHashMap<>();
         values.forEach((key, value) -> sent.put(key.toString(), value instanceof Exact exact ? exact.value() : value));
@@ -108,7 +108,7 @@ final class Values {
         return sent;
     }
 
-    /** Where no form tells the types: what looks like a number or a truth value is one. */
+    /** Converts values without a form, inferring numbers and booleans from the text. */
     static Map<String, Object> asVariables(Map<String, Object> values) {
         Map<String, Object> variables = new LinkedHashMap<>(values);
         variables.replaceAll((key, value) -> guessed(value));
@@ -125,7 +125,7 @@ final class Values {
         };
     }
 
-    /** The lines that give a form this value again. */
+    /** Returns the lines that reproduce this value. */
     static Stream<String> lines(String key, Object value) {
         if (isPlain(value) && !NOTHING.contains(value)) {
             return Stream.of(key + " = " + value);
@@ -140,7 +140,7 @@ final class Values {
         return Stream.of(key + " := " + JSON.valueToTree(value));
     }
 
-    /** Empty if it cannot be written as a row. */
+    /** Returns an empty string if the entry cannot be written in row syntax. */
     private static String cells(Object entry) {
         List<String> cells = new ArrayList<>();
         for (Map.Entry<?, ?> cell : (entry instanceof Map<?, ?> row ? row : Map.of()).entrySet()) {

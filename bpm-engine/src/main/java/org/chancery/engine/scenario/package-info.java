@@ -1,2 +1,2 @@
-/** The language of scenarios, and their one runner: for the screen and for the tests of services (ADR 0043). */
+/** The scenario language and its runner, shared by the console and the service tests (ADR 0043). */
 package org.chancery.engine.scenario;

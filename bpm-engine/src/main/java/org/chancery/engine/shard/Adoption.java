@@ -21,9 +21,9 @@ import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
 import org.operaton.bpm.engine.repository.DeploymentBuilder;
 
 /**
- * A further shard deploys what the main one has deployed, each once and in the same order: so a version means the same
- * everywhere. The files are taken from the main ledger, not from a database, and the record cites the entry that names
- * who deployed them.
+ * Replicates the main shard's deployments to an additional shard, once each and in order, so version numbers match
+ * everywhere. The files come from the main ledger, not a database, and the record cites the original entry, which
+ * identifies the deployer.
  */
 final class Adoption {
 
@@ -33,7 +33,7 @@ final class Adoption {
     private final ShardCopies copies;
     private final InstantSource clock;
 
-    /** Below this leaf of the main ledger, all is adopted. */
+    /** All deployments below this leaf of the main ledger are replicated. */
     private volatile long next;
 
     Adoption(String shard, ShardCopies copies, InstantSource clock) {
@@ -42,14 +42,14 @@ final class Adoption {
         this.clock = clock;
     }
 
-    /** Adopts what this node knows of; one short question if there is nothing. */
+    /** Replicates the deployments known to this node; costs one short query when idle. */
     void catchUp() {
         ShardCopy main = copies.main();
         long from = next;
         long held = Math.max(from, main.held().getAsLong());
         SortedSet<Long> due = main.read(rows -> new TreeSet<>(new CaseLeaves(rows).deploymentsFrom(from)));
         long size = main.ledger().head().size();
-        // what the main shard's database has yet to replay here, or never will
+        // include leaves that the local main database has not applied
         LongStream.range(held, size)
                 .filter(leaf -> deploys(main.ledger().leaf(leaf)))
                 .forEach(due::add);
@@ -92,7 +92,7 @@ final class Adoption {
                         && row.table().name().equals(table));
     }
 
-    /** Stands before every deployment of a further shard. What it adopts was checked when it came to the main one. */
+    /** Guards deployments in an additional shard. Replicated ones were already validated in the main shard. */
     static void refusePersons(DeploymentEntity deployment) {
         if (deployment.isNew() && Acting.current().isPresent()) {
             throw new EngineException.NotPermitted("shards.deploy-in-main", Map.of());

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 
 /**
- * What an act needs recorded before it can go on, and may be repeated. It is done on a thread of its own, so that its
- * record takes neither the act's id, nor its actor, nor its transaction.
+ * Runs an idempotent step that a command depends on. It uses a separate thread, so that its record does not inherit the
+ * command's id, actor or transaction.
  */
 public final class Beforehand {
 
@@ -27,7 +27,7 @@ public final class Beforehand {
                     .join();
         } catch (CompletionException e) {
             throw switch (e.getCause()) {
-                // of the act itself the outcome is known: it was not done
+                // the outcome of the command itself is known: it did not run
                 case EngineException.UnknownOutcome doubt -> new EngineException.NotCurrent(doubt);
                 case RuntimeException refusal -> refusal;
                 default -> e;

@@ -11,7 +11,10 @@ import org.chancery.engine.EngineException.InvalidInput;
 import org.chancery.engine.Shards;
 import org.chancery.engine.register.RegisterTables;
 
-/** Which further shard has which jurisdictions, as the main shard's rows say. No two overlap, so a code has one owner. */
+/**
+ * The jurisdictions of each additional shard, as stored in the main shard. They never overlap, so each code has one
+ * owner.
+ */
 public record Jurisdictions(SortedMap<String, List<String>> byShard) {
 
     private static final String REGISTER = "shard";
@@ -24,7 +27,7 @@ public record Jurisdictions(SortedMap<String, List<String>> byShard) {
         return new Jurisdictions(all);
     }
 
-    /** The shard in which what is filed for this code belongs. */
+    /** Returns the shard that owns applications for this code. */
     public String owner(String code) {
         return having(code::startsWith).orElse(Shards.MAIN);
     }
@@ -35,7 +38,7 @@ public record Jurisdictions(SortedMap<String, List<String>> byShard) {
                 .findFirst();
     }
 
-    /** @throws InvalidInput if no further shard can have these */
+    /** @throws InvalidInput if the codes are invalid or overlap those of another shard */
     void requireFree(List<String> codes) {
         if (codes.isEmpty()
                 || codes.size() > MOST

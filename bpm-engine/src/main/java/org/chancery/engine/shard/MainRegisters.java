@@ -13,9 +13,9 @@ import org.chancery.engine.gate.Digests;
 import org.chancery.engine.register.RegisterTables;
 
 /**
- * The registers of all shards, in a transaction of the main one. What a case of another shard entered is at first only
- * reserved, since its own transaction may fail afterwards. To everybody else the key is taken all the same, unless that
- * case ends without having entered it.
+ * The registers shared by all shards, in a main shard transaction. An entry from a case in another shard starts as a
+ * reservation, because that case's transaction may still fail. Others see the key as taken, unless the case ends
+ * without committing the entry.
  */
 final class MainRegisters implements Registers {
 
@@ -26,14 +26,14 @@ final class MainRegisters implements Registers {
     private final ShardCopies copies;
     private final Optional<String> asker;
 
-    /** @param asker a case of another shard that has not entered there what it asks about; empty for one of this shard */
+    /** @param asker a case in another shard that has no local entry for the key; empty for a main shard case */
     MainRegisters(Connection main, ShardCopies copies, Optional<Registry.Holder> asker) {
         this.rows = new RegisterTables(main);
         this.copies = copies;
         this.asker = asker.map(holder -> holder.shard() + BETWEEN + holder.filing());
     }
 
-    /** One key for several, each of which may be as long as a key can be. */
+    /** Hashes several parts into one key, since each part may already have the maximum length. */
     static String keyOf(Object... parts) {
         return Digests.hash(Stream.of(parts)
                 .map(Object::toString)
@@ -46,7 +46,7 @@ final class MainRegisters implements Registers {
         return rows.find(register, key).filter(value -> stands(register, key));
     }
 
-    /** Whether just this is reserved for the one who asks. */
+    /** Returns whether exactly this entry is reserved for the requester. */
     boolean isReserved(String register, String key, String value) {
         return rows.find(HOLDERS, keyOf(register, key)).equals(asker)
                 && rows.find(register, key).equals(Optional.of(value));
@@ -57,7 +57,7 @@ final class MainRegisters implements Registers {
         return holder.isEmpty() || !holder.equals(asker) && !isAbandoned(holder.get(), register, key);
     }
 
-    /** A copy that is behind errs on the safe side: whatever a case entered, it did before its end. */
+    /** Safe on a lagging replica, because a case's entries always precede its end. */
     private boolean isAbandoned(String holder, String register, String key) {
         String[] shardAndFiling = holder.split(BETWEEN);
         return copies.confirms(
@@ -79,7 +79,7 @@ final class MainRegisters implements Registers {
             if (stands(register, key)) {
                 return false;
             }
-            rows.replace(register, key, value); // waits for whoever takes it over at the same time
+            rows.replace(register, key, value); // locks the row against a concurrent takeover
             if (stands(register, key)) {
                 throw new EngineException.NotCurrent(null);
             }

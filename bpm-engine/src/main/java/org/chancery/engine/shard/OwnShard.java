@@ -18,10 +18,10 @@ import org.chancery.engine.gate.VersionInForce;
 import org.chancery.engine.image.SchemaVersions;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** The shard that an engine runs: all in which the main one and a further one differ. Thread-safe. */
+/** The shard that an engine runs. Encapsulates all differences between the main and additional shards. Thread-safe. */
 public final class OwnShard {
 
-    /** Code of the refusal of an application that belongs elsewhere; its details name the {@code shard}. */
+    /** The error code for an application that belongs to another shard, named in the {@code shard} detail. */
     public static final String ELSEWHERE = "case.other-shard";
 
     private final String name;
@@ -35,7 +35,7 @@ public final class OwnShard {
         this.adoption = isMain() ? Optional.empty() : Optional.of(new Adoption(name, copies, clock));
     }
 
-    /** The main one, with no other one running beside it. */
+    /** Creates a main shard without additional shards. */
     public static OwnShard alone(InstantSource clock) {
         return new OwnShard(Shards.MAIN, new ShardCopies(), clock);
     }
@@ -48,27 +48,27 @@ public final class OwnShard {
         return name.equals(Shards.MAIN);
     }
 
-    /** All shards of this node, this one among them once it runs. */
+    /** Returns all shard replicas on this node, including this one once it runs. */
     public ShardCopies copies() {
         return copies;
     }
 
-    /** @throws EngineException.NotCurrent while its engine starts or stops */
+    /** @throws EngineException.NotCurrent while the engine is starting or stopping */
     public ShardCopy copy() {
         return copies.of(name);
     }
 
-    /** The version of the schema that a further shard follows; empty for the main one. */
+    /** Returns the main shard's schema version, which additional shards follow; empty for the main shard. */
     public Optional<Integer> mainVersion() {
         return isMain() ? Optional.empty() : Optional.of(copies.main().read(VersionInForce::of));
     }
 
-    /** The version of the schema with which its ledger begins. */
+    /** Returns the schema version with which this shard's ledger starts. */
     public int firstVersion() {
         return mainVersion().orElse(SchemaVersions.SHIPPED.newest());
     }
 
-    /** Has the last word on the engine's configuration. */
+    /** Applies shard-specific engine settings. Must be called last. */
     public void configure(ProcessEngineConfigurationImpl engine) {
         if (!isMain()) {
             engine.setIdGenerator(ShardMarks.ids(name));
@@ -76,7 +76,7 @@ public final class OwnShard {
         }
     }
 
-    /** Puts in force here what is in force in the main shard. This node must lead. */
+    /** Deploys the main shard's models in this shard. This node must be the leader. */
     public void adoptModels() {
         adoption.ifPresent(Adoption::catchUp);
     }
@@ -89,9 +89,9 @@ public final class OwnShard {
     }
 
     /**
-     * Runs the transaction that files a case.
+     * Runs the transaction that submits a case.
      *
-     * @throws EngineException.NotPermitted {@link #ELSEWHERE} if the jurisdiction is another shard's
+     * @throws EngineException.NotPermitted with {@link #ELSEWHERE} if another shard owns the jurisdiction
      */
     public <T> T file(Transactions transactions, String jurisdiction, Function<Connection, T> filing) {
         return holding(
@@ -105,14 +105,14 @@ public final class OwnShard {
                 }));
     }
 
-    /** @param connection of this shard */
+    /** @param connection a connection to this shard */
     public Jurisdictions jurisdictions(Connection connection) {
         return isMain() ? Jurisdictions.read(connection) : copies.main().read(Jurisdictions::read);
     }
 
     /**
-     * Jurisdictions change while nothing is being filed. So whoever knows of a shard knows all that was filed for its
-     * jurisdictions before it, and a filing that is repeated there opens no second case.
+     * Changes jurisdictions while no submission is running. A node that sees a new shard therefore also sees all
+     * earlier submissions for its jurisdictions, so a retry cannot create a duplicate case.
      */
     public <T> T betweenFilings(Supplier<T> change) {
         return holding(filings.writeLock(), change);

@@ -3,26 +3,26 @@ package org.chancery.engine.shard;
 import java.util.Set;
 import org.chancery.engine.Actor;
 
-/** What the main shard decides for all. Each call may be repeated, and then answers as it did. */
+/** The decisions that the main shard makes for all shards. All calls are idempotent. */
 public interface Registry {
 
     /** See {@link org.chancery.engine.Shards#add}. */
     void addShard(Actor administrator, String name, Set<String> jurisdictions);
 
-    /** Takes a key of a register for a case of another shard; false if somebody else has it. */
+    /** Reserves a register key for a case in another shard; returns {@code false} if it is taken. */
     boolean reserve(Holder holder, String register, String key, String value);
 
     /**
-     * Draws a number for a case of another shard.
+     * Allocates a counter value for a case in another shard.
      *
-     * @param ticket names this drawing among all
+     * @param ticket the idempotency key of this allocation
      */
     long draw(Holder holder, String counter, String ticket);
 
     /**
-     * A case, by what stays the same if even its filing has to be repeated.
+     * Identifies a case in a way that is stable across retries of its submission.
      *
-     * @param filing hash of the key under which it is filed
+     * @param filing the hash of the submission's idempotency key
      */
     record Holder(String shard, String filing) {}
 }

@@ -18,13 +18,13 @@ import org.chancery.engine.register.RegisterTables;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SideLedgers;
 
-/** The {@link Registry} on the node that leads the main shard. Its records concern no case. */
+/** Implements {@link Registry} on the leader of the main shard. Its records have no case. */
 public final class RegistryDesk implements Registry {
 
-    /** Register of the names of all ledgers beside the main one, shards or not. */
+    /** The register of all side ledger names, including shards. */
     public static final String LEDGERS = "side-ledger";
 
-    /** Register of the numbers that further shards drew, by ticket. */
+    /** The register of numbers allocated to additional shards, by ticket. */
     static final String DRAWN = "shard-drawn";
 
     private final Transactions transactions;
@@ -62,7 +62,7 @@ public final class RegistryDesk implements Registry {
         return first;
     }
 
-    /** @throws InvalidInput if it is neither there nor can be */
+    /** @throws InvalidInput if the shard does not exist with these codes and cannot be created */
     private static boolean isNew(Connection connection, String name, List<String> codes) {
         Jurisdictions now = Jurisdictions.read(connection);
         if (codes.equals(now.byShard().get(name))) {
@@ -117,7 +117,7 @@ public final class RegistryDesk implements Registry {
             return rows.find(DRAWN, ticket).map(Long::valueOf).orElseGet(() -> {
                 long number = rows.next(counter);
                 if (!rows.enter(DRAWN, ticket, Long.toString(number))) {
-                    throw new EngineException.NotCurrent(null); // an earlier attempt came late, and was first
+                    throw new EngineException.NotCurrent(null); // a delayed earlier attempt won the race
                 }
                 tell(connection, holder);
                 return number;

@@ -8,9 +8,9 @@ import org.chancery.engine.Registers;
 import org.chancery.engine.register.RegisterTables;
 
 /**
- * The registers of all shards, in a transaction of a further one: a name is taken once and a number given once, wherever
- * the cases are. The main shard records it first; this one notes beside its own rows that it was used. So a transaction
- * that fails and is tried again finds its key free, and draws the same number.
+ * The registers shared by all shards, in an additional shard's transaction. Keys and numbers are unique across shards.
+ * The main shard records a reservation first, and this shard then marks it as used. A retried transaction therefore
+ * finds its key still available and gets the same number.
  */
 final class ReservingRegisters implements Registers {
 
@@ -44,7 +44,7 @@ final class ReservingRegisters implements Registers {
             return false;
         }
         if (!Beforehand.get(() -> copies.main().registry().reserve(holder, register, key, value))) {
-            throw new EngineException.NotCurrent(null); // somebody entered the same key a moment earlier
+            throw new EngineException.NotCurrent(null); // the same key was reserved concurrently
         }
         return true;
     }

@@ -10,12 +10,12 @@ import java.util.function.Predicate;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Shards;
 
-/** The shards that run on this node at present, shared by its engines. Thread-safe. */
+/** The shard replicas currently running on this node, shared by its engines. Thread-safe. */
 public final class ShardCopies {
 
     private final Map<String, ShardCopy> running = new ConcurrentSkipListMap<>();
 
-    /** Far fewer than a database has connections. */
+    /** Well below the size of a connection pool. */
     private final Semaphore glances = new Semaphore(4);
 
     public void add(ShardCopy copy) {
@@ -35,10 +35,10 @@ public final class ShardCopies {
     }
 
     /**
-     * Asks a further shard from within a transaction of the main one. Shards wait for the main one's connections while
-     * they hold their own, so only a few may wait the other way round.
+     * Tests a condition on an additional shard from a main shard transaction. Concurrency is limited to avoid a pool
+     * deadlock, because shards also wait for main shard connections while holding their own.
      *
-     * @return false also if it cannot be asked now
+     * @return {@code false} if the condition fails or the shard cannot be queried now
      */
     boolean confirms(String shard, Predicate<Connection> question) {
         if (!glances.tryAcquire()) {
@@ -51,14 +51,14 @@ public final class ShardCopies {
         }
     }
 
-    /** @throws EngineException.NotCurrent if it does not run here at present */
+    /** @throws EngineException.NotCurrent if the shard is not running on this node */
     public ShardCopy of(String shard) {
         return find(shard)
                 .orElseThrow(() -> new EngineException.NotCurrent(
                         new IllegalStateException("the shard " + shard + " is not running")));
     }
 
-    /** As {@link #of}; it starts first and stops last. */
+    /** Like {@link #of}, for the main shard, which starts first and stops last. */
     public ShardCopy main() {
         return of(Shards.MAIN);
     }

@@ -21,11 +21,11 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * This node's copy of one shard, for the others to read. It shows only what a quorum has committed, but may be behind.
+ * This node's replica of a shard, readable by other shards. It shows only quorum-committed state, but may lag.
  *
- * @param opening opens a leaf's private part
- * @param held below which index the database holds every leaf
- * @param registry whose acts find the shard's leader; only the main shard's is asked
+ * @param opening decrypts a leaf's private part
+ * @param held the index below which the database has applied every leaf
+ * @param registry forwards its commands to the shard's leader; used only for the main shard
  */
 public record ShardCopy(
         String name,
@@ -38,19 +38,22 @@ public record ShardCopy(
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
 
-    /** Asks its rows; may be called within a transaction of another shard. */
+    /** Queries the replica. May be called inside another shard's transaction. */
     public <T> T read(Function<Connection, T> question) {
         return transactions.run(question);
     }
 
-    /** Makes a transition of another ledger name a leaf of this one, by index and leaf hash (RFC 9162 §2.1.1). */
+    /**
+     * Adds a reference to a leaf of this ledger, by index and leaf hash (RFC 9162 §2.1.1), to another ledger's
+     * transition.
+     */
     public Transition cite(Leaf leaf, Transition transition) {
         byte[] prefixed = new byte[1 + leaf.publicPart().length];
         System.arraycopy(leaf.publicPart(), 0, prefixed, 1, leaf.publicPart().length);
         return transition.with("shard", name).with("entry", leaf.index()).with("hash", Digests.hash(prefixed));
     }
 
-    /** The transitions of one of its leaves, also if they were too long for the public part. */
+    /** Returns the transitions of a leaf, from the private part if they did not fit in the public part. */
     public List<JsonNode> transitions(Leaf leaf) {
         JsonNode record = json(leaf.publicPart());
         JsonNode all = record.has("transitionsHash")
@@ -59,7 +62,7 @@ public record ShardCopy(
         return all.valueStream().toList();
     }
 
-    /** What the transition at this place only commits to, by path. */
+    /** Returns the private values of the transition at this position, by path. */
     public Map<String, Object> withheld(Leaf leaf, int place) {
         return JSON.convertValue(
                 json(opening.apply(leaf).orElseThrow().withheld()).path(Integer.toString(place)),

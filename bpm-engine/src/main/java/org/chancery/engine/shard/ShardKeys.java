@@ -9,8 +9,8 @@ import org.chancery.engine.Shards;
 import org.chancery.ledger.PersonKeys;
 
 /**
- * The keys of persons as a further shard has them. An applicant has one in each shard: so no shard can destroy what a
- * case in another one still needs, and an erasure is decided in one transaction.
+ * Scopes subject keys to an additional shard. An applicant has a separate key per shard, so no shard can destroy data
+ * that another still needs, and an erasure is decided in one transaction.
  */
 public final class ShardKeys implements PersonKeys {
 
@@ -22,7 +22,7 @@ public final class ShardKeys implements PersonKeys {
         this.all = all;
     }
 
-    /** Of the main shard too. */
+    /** Returns the key store of any shard, including the main one. */
     public static PersonKeys of(String shard, PersonKeys all) {
         return shard.equals(Shards.MAIN) ? all : new ShardKeys(shard, all);
     }

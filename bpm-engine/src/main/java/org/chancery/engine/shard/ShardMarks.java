@@ -10,34 +10,40 @@ import org.chancery.engine.Shards;
 import org.chancery.engine.hash.Sha256;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 
-/** Case numbers and the engine's ids say which shard drew them: nobody has to ask around, and no two shards draw the same. */
+/**
+ * Encodes the shard in case numbers and engine ids, which makes them unique across shards and routable without a
+ * lookup.
+ */
 public final class ShardMarks {
 
-    /** Service, day, what was drawn, and the shard. */
+    /** Service, date, generated part and shard. */
     private static final int PARTS = 4;
 
     private static final int NODE_BYTES = 6;
 
     private ShardMarks() {}
 
-    /** What the numbers of a shard's cases end with; nothing for the main one. */
+    /** Returns the suffix of a shard's case numbers; empty for the main shard. */
     public static String suffix(String shard) {
         return shard.equals(Shards.MAIN) ? "" : "-" + shard.toUpperCase(Locale.ROOT);
     }
 
-    /** The shard that a case's number names; there may be none of that name. */
+    /** Returns the shard name in a case number. The shard may not exist. */
     public static String ofCase(String number) {
         String[] parts = number.toLowerCase(Locale.ROOT).split("-");
         return parts.length == PARTS && parts[PARTS - 1].matches(Shards.NAME) ? parts[PARTS - 1] : Shards.MAIN;
     }
 
-    /** Time-based UUIDs whose node field (RFC 9562 §5.1) stands for the shard; they pack as well as the main one's. */
+    /**
+     * Generates time-based UUIDs whose node field (RFC 9562 §5.1) identifies the shard. They compress like the main
+     * shard's.
+     */
     static IdGenerator ids(String shard) {
         NoArgGenerator generator = Generators.timeBasedGenerator(new EthernetAddress(node(shard)));
         return () -> generator.generate().toString();
     }
 
-    /** Whether a further shard drew this id of a task or a definition. */
+    /** Returns whether this additional shard generated the task or definition id. */
     public static boolean drew(String shard, String id) {
         return id.endsWith("-" + HexFormat.of().formatHex(node(shard)));
     }

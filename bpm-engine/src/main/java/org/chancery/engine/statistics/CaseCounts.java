@@ -13,7 +13,7 @@ import org.chancery.engine.Statistics.Open;
 import org.chancery.engine.Statistics.Period;
 import org.chancery.engine.casefile.Sql;
 
-/** Counts cases by how they stand to their promised limit, as the legal clock keeps it in {@code CH_CASE}. */
+/** Counts cases by their status against the promised deadline, which the legal clock stores in {@code CH_CASE}. */
 record CaseCounts(Connection connection, Reach reach) {
 
     private static final String OPEN = """
@@ -32,7 +32,7 @@ record CaseCounts(Connection connection, Reach reach) {
 
     private static final String MILLIS = Bands.millis("ENDED_AT_ - STARTED_AT_");
 
-    /** The promise is that of a case's last clock; if one before it was closed late, so was the case. */
+    /** The deadline is that of the case's last clock. A case is also late if an earlier clock closed late. */
     private static final String CLOSED = """
             select SERVICE_, count(case when ENDED_AT_ <= PROMISED_AT_ and CLOSED_LATE_AT_ is null then 1 end),
                 count(case when ENDED_AT_ > PROMISED_AT_ or CLOSED_LATE_AT_ is not null then 1 end),

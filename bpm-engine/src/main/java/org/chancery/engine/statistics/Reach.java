@@ -12,13 +12,13 @@ import org.chancery.engine.casefile.Seat;
 import org.chancery.engine.task.Standing;
 
 /**
- * Of what a person may have figures.
+ * The cases and steps for which a user may see statistics.
  *
- * @param seat a supervisor's own, to whose groups and jurisdictions it is confined; empty for the whole
+ * @param seat a supervisor's own groups and jurisdictions; empty if unrestricted
  */
 public record Reach(Optional<Seat> seat) {
 
-    /** Within a transaction. */
+    /** Requires a transaction. */
     public static Reach of(Actor actor) {
         if (actor.is(Role.ANALYST) || actor.is(Role.PROCESS_OPERATOR) || actor.is(Role.AUDITOR)) {
             return new Reach(Optional.empty());
@@ -29,15 +29,15 @@ public record Reach(Optional<Seat> seat) {
         throw new EngineException.NotPermitted("statistics.roles", Map.of());
     }
 
-    /** @param groups those to which a step is offered; none if it is no department's task */
+    /** @param groups the step's candidate groups; empty if it is not a department's task */
     public boolean hasStepOf(Set<String> groups) {
         return seat.map(own -> !Collections.disjoint(groups, own.groups())).orElse(true);
     }
 
     /**
-     * What to add to a condition on {@code CH_CASE c}.
+     * Returns an SQL fragment to append to a condition on {@code CH_CASE c}.
      *
-     * @param values gets its parameters
+     * @param values receives its parameters
      */
     public String andCases(List<Object> values) {
         if (seat.isEmpty()) {
@@ -55,10 +55,10 @@ public record Reach(Optional<Seat> seat) {
     }
 
     /**
-     * What to add to a condition on runs of a step.
+     * Returns an SQL fragment to append to a condition on activity instances.
      *
-     * @param root expression for the id of a run's outermost process
-     * @param values gets its parameters
+     * @param root the expression for the root process instance id
+     * @param values receives its parameters
      */
     String andRuns(String root, List<Object> values) {
         return seat.filter(own -> !own.jurisdictions().isEmpty())

@@ -12,7 +12,7 @@ import org.chancery.engine.casefile.Transactions;
 import org.chancery.engine.model.DeployedModels;
 import org.chancery.engine.model.ModelStep;
 
-/** The figures of one shard, counted when they are asked for: nothing is kept that could differ from the rows. */
+/** Computes the statistics of one shard on demand. Nothing is cached, so they always match the rows. */
 public final class StatisticsDesk implements Statistics {
 
     private final Transactions transactions;
@@ -25,7 +25,7 @@ public final class StatisticsDesk implements Statistics {
         this.clock = clock;
     }
 
-    /** Several definitions have one file where only a form or a text was changed. */
+    /** Several definitions share a model file if only a form or a text changed. */
     @Override
     public List<Step> steps(Actor actor, String process, String sha256, Period ended) {
         Reach reach = transactions.run(connection -> Reach.of(actor));
@@ -36,7 +36,7 @@ public final class StatisticsDesk implements Statistics {
                 .flatMap(definition -> steps(reach, process, definition, ended)));
     }
 
-    /** A transaction for each step, so that none holds its connection for long. */
+    /** Uses one transaction per step, so that no connection is held for long. */
     private Stream<Step> steps(Reach reach, String process, String definition, Period ended) {
         Map<String, Set<String>> groups = models.files().process(definition).taskGroups();
         List<ModelStep> steps = ModelStep.of(models.diagram(definition), process).stream()

@@ -21,8 +21,8 @@ import org.chancery.engine.model.ModelStep;
 import org.operaton.bpm.engine.impl.pvm.runtime.ActivityInstanceState;
 
 /**
- * Counts the runs of one definition's steps in the engine's history. A step is one range of the index
- * {@code CH_STEP_DURATIONS}, which holds all that is asked of runs that have ended: none of their rows is read.
+ * Counts the activity instances of one definition in the engine's history. The ended instances of a step are one range
+ * of the covering index {@code CH_STEP_DURATIONS}, so no table rows are read for them.
  */
 final class StepCounts {
 
@@ -36,11 +36,11 @@ final class StepCounts {
     private final Map<String, Long> overdue;
     private final Map<String, Long> incidents;
 
-    /** Notes what stands where at present. */
+    /** Loads the current token, overdue and incident counts. */
     StepCounts(Connection connection, String definition, List<ModelStep> steps, Reach reach, Instant now) {
         this.definition = definition;
         this.reach = reach;
-        // Not from the history: it knows nothing of a token whose job waits, or fails, before the step.
+        // Use the runtime table: history lacks tokens whose job is waiting or failing before the step.
         tokens = byElement(
                 connection, "r.ACT_ID_", "ACT_RU_EXECUTION r where r.PROC_DEF_ID_ = ? and r.IS_EVENT_SCOPE_ = false");
         overdue = overdue(connection, steps, now);
@@ -50,7 +50,7 @@ final class StepCounts {
                 "ACT_RU_INCIDENT i join ACT_RU_EXECUTION r on r.ID_ = i.PROC_INST_ID_ where i.PROC_DEF_ID_ = ?");
     }
 
-    /** For all steps at once: H2 goes through all that is open, whichever step is asked for. */
+    /** Queries all steps at once, because H2 scans all open instances even for one step. */
     private Map<String, Long> overdue(Connection connection, List<ModelStep> steps, Instant now) {
         List<Object> values = new ArrayList<>();
         steps.forEach(step -> step.target()
@@ -69,7 +69,7 @@ final class StepCounts {
         values.addAll(List.of(more));
         String sql = "select %1$s, count(*) from %2$s and %1$s is not null%3$s group by %1$s"
                 .formatted(element, from, reach.andRuns(ROOT, values));
-        // what is run for each of several has a body around it, named after it
+        // count a multi-instance body under its activity
         return Sql.ask(connection, sql, row -> Map.entry(row.getString(1), row.getLong(2)), values.toArray()).stream()
                 .collect(Collectors.toMap(
                         one -> one.getKey().replace("#multiInstanceBody", ""), Map.Entry::getValue, Long::sum));
@@ -117,7 +117,7 @@ final class StepCounts {
         return Sql.ask(connection, sql, StepCounts::runs, values.toArray());
     }
 
-    /** The band in which the target lies is split there, so that no percentile is told on its wrong side. */
+    /** Splits the bucket that contains the target, so that no percentile is reported on the wrong side of it. */
     private static Runs runs(ResultSet row) throws SQLException {
         boolean over = row.getBoolean(2);
         Band band = new Band(2 * (int) row.getDouble(3) + (over ? 1 : 0), row.getLong(4), row.getLong(5));

@@ -11,25 +11,25 @@ import org.chancery.engine.Statistics.Closed;
 import org.chancery.engine.Statistics.Open;
 import org.chancery.engine.Statistics.Step;
 
-/** Puts together what was counted in parts: by band, by definition, by shard. */
+/** Merges partial statistics across buckets, definitions and shards. */
 public final class Sums {
 
     private Sums() {}
 
-    /** One for each element, in the order in which they first come. */
+    /** Returns one entry per element, in order of first appearance. */
     public static List<Step> steps(Stream<Step> parts) {
         return List.copyOf(
                 parts.collect(Collectors.toMap(Step::element, Function.identity(), Step::plus, LinkedHashMap::new))
                         .values());
     }
 
-    /** One for each service, by its key. */
+    /** Returns one entry per service, ordered by key. */
     public static List<Open> open(Stream<Open> parts) {
         return List.copyOf(parts.collect(Collectors.toMap(Open::service, Function.identity(), Open::plus, TreeMap::new))
                 .values());
     }
 
-    /** One for each service, by its key. */
+    /** Returns one entry per service, ordered by key. */
     public static List<Closed> closed(Stream<Closed> parts) {
         return parts
                 .collect(Collectors.groupingBy(Closed::service, TreeMap::new, Collectors.toList()))
@@ -39,7 +39,7 @@ public final class Sums {
                 .toList();
     }
 
-    /** At once: there may be a part for each of a thousand bands. */
+    /** Merges in one pass, since there may be a part for each of a thousand buckets. */
     private static Closed ofOneService(List<Closed> parts) {
         return new Closed(
                 parts.getFirst().service(),

@@ -1,2 +1,2 @@
-/** How often and how long, against what was promised. */
+/** Counts and durations of cases and steps, compared with their deadlines and targets. */
 package org.chancery.engine.statistics;

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Overlaps, gaps and idle rows of one table, as its hit policy has them (DMN 1.3 §8.2.4, §8.2.11). */
+/** Finds overlaps, gaps and redundant rules in a table, according to its hit policy (DMN 1.3 §8.2.4, §8.2.11). */
 final class Analysis {
 
     private static final int MOST_GAPS = 5;
@@ -32,9 +32,9 @@ final class Analysis {
     }
 
     /**
-     * Of each row, the first earlier one with which the engine would fail a case.
+     * Reports, for each rule, the first earlier rule whose overlap would violate the hit policy.
      *
-     * @param free whether every example can occur
+     * @param free whether every combination of input values can occur
      */
     void overlaps(boolean free) {
         boolean unique = table.policy().equals("UNIQUE");
@@ -68,7 +68,10 @@ final class Analysis {
         }
     }
 
-    /** From the last row up, so that of two equal rows the later is named, and all that are named can go together. */
+    /**
+     * Works from the last rule up, so the later of two equal rules is reported and all reported rules can be removed
+     * together.
+     */
     void idleRows() {
         BitSet idle = new BitSet();
         List<Runnable> told = new ArrayList<>();
@@ -89,7 +92,7 @@ final class Analysis {
         told.reversed().forEach(Runnable::run);
     }
 
-    /** Rows that together leave this one nothing to decide; none if it counts for some input. */
+    /** Returns the rules that together make this one redundant; empty if it matters for some input. */
     private List<Integer> covering(int row, BitSet idle) {
         Box box = possibly.get(row);
         effort.spend(rows.size());
@@ -109,7 +112,9 @@ final class Analysis {
                 .orElse(others);
     }
 
-    /** Whether the result is the same without the row, where both match. In lists, sums and counts every row shows. */
+    /**
+     * Returns whether the other rule makes this one irrelevant where both match. Never true for lists, sums and counts.
+     */
     private boolean prevails(int other, int row) {
         return switch (table.policy()) {
             case "FIRST" -> other < row;
@@ -135,7 +140,7 @@ final class Analysis {
                 : Optional.empty();
     }
 
-    /** Formulas agree if they are the same text, which the reader gives as the same object. */
+    /** Expressions are equal if their text is, in which case the parser returns the same object. */
     private boolean agree(int row, int other) {
         List<Cell> own = rows.get(row).outputs();
         List<Cell> theirs = rows.get(other).outputs();

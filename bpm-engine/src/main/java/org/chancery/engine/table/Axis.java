@@ -12,18 +12,19 @@ import java.util.stream.Collectors;
 import org.chancery.engine.table.Value.Kind;
 
 /**
- * The values of one input, cut into the pieces that its cells can tell apart. One value stands for each piece: every
- * constant, and one of each stretch before, between and after them. The missing value, if it is named, is the last.
+ * Partitions the values of one input into the classes that its cells can distinguish. Each partition has one
+ * representative: every constant, and one value from each interval before, between and after them. If a cell mentions
+ * {@code null}, it is the last partition.
  */
 final class Axis {
 
-    /** Stands for all strings that no cell names. */
+    /** Represents all strings that no cell mentions. */
     private static final String ANOTHER = "…";
 
     private final List<Value> values;
     private final boolean withNull;
 
-    /** @param cells whose constants are all of that kind */
+    /** @param cells cells whose constants are all of that kind */
     Axis(Kind kind, boolean whole, List<Cell.Tests> cells) {
         NavigableSet<Value> constants =
                 cells.stream().flatMap(Cell::constants).collect(Collectors.toCollection(TreeSet::new));
@@ -48,7 +49,7 @@ final class Axis {
         return all;
     }
 
-    /** Allowed values say nothing against a missing one. */
+    /** Allowed values do not exclude {@code null}. */
     BitSet allowing(Cell.Tests allowed) {
         BitSet pieces = matching(allowed);
         pieces.set(values.size(), withNull);
@@ -69,12 +70,12 @@ final class Axis {
         return pieces;
     }
 
-    /** The value that stands for a piece, in FEEL. */
+    /** Returns the representative of a partition, in FEEL. */
     String example(int piece) {
         return piece == values.size() ? "null" : values.get(piece).toString();
     }
 
-    /** How many values lie before this end, or up to and with it. */
+    /** Returns the number of representatives below this bound, optionally including it. */
     private Optional<Integer> place(Optional<Value> end, boolean with) {
         return end.map(value -> Collections.binarySearch(values, value))
                 .map(found -> found < 0 ? -found - 1 : with ? found + 1 : found);
@@ -100,7 +101,7 @@ final class Axis {
         return all;
     }
 
-    /** Whole ones where there are any, since they make the plainer example. */
+    /** Prefers integers as representatives, since they make clearer examples. */
     private static NavigableSet<Value> numbers(Kind kind, boolean whole, NavigableSet<Value> constants) {
         NavigableSet<Value> all = new TreeSet<>(constants);
         BigDecimal least =

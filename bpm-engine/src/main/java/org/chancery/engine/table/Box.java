@@ -3,7 +3,7 @@ package org.chancery.engine.table;
 import java.util.BitSet;
 import java.util.List;
 
-/** A set of inputs: for each {@link Axis}, some of its pieces. They are never changed. */
+/** A set of inputs, given by a set of partitions for each {@link Axis}. The bit sets must not be modified. */
 record Box(List<BitSet> sides) {
 
     boolean isEmpty() {
@@ -20,7 +20,7 @@ record Box(List<BitSet> sides) {
         return true;
     }
 
-    /** Whether it holds all of the other, on this axis and those after it. */
+    /** Returns whether this region contains the other on the given axis and all later ones. */
     boolean holds(Box other, int from, Effort effort) {
         for (int axis = from; axis < sides.size(); axis++) {
             effort.spend(4 * steps(other.sides.get(axis)));
@@ -33,7 +33,7 @@ record Box(List<BitSet> sides) {
         return true;
     }
 
-    /** An input that lies in both, which must meet. */
+    /** Returns an input in both regions, which must intersect. */
     int[] shared(Box other) {
         int[] input = new int[sides.size()];
         for (int axis = 0; axis < input.length; axis++) {

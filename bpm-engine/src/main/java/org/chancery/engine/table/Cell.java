@@ -5,21 +5,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What a text of a decision says. */
+/** The parsed content of a decision table cell or expression. */
 sealed interface Cell {
 
-    /** The constants that it names. */
+    /** Returns the constants in the cell. */
     default Stream<Value> constants() {
         return Stream.empty();
     }
 
-    /** Nothing, or {@code -} in an input: it matches every value. As an output it gives none. */
+    /** An empty cell, or {@code -} in an input. It matches every input and yields no output. */
     record Blank() implements Cell {}
 
     /**
-     * Unary tests of constants (DMN 1.3 §9.2), of which one must hold, or none; an output is one span of one value.
+     * A possibly negated disjunction of tests on constants (DMN 1.3 §9.2). An output is a single-value interval.
      *
-     * @param withNull whether {@code null} is among them
+     * @param withNull whether {@code null} is one of the tests
      */
     record Tests(boolean negated, List<Span> spans, boolean withNull) implements Cell {
 
@@ -28,16 +28,16 @@ sealed interface Cell {
             return spans.stream().flatMap(span -> Stream.concat(span.low().stream(), span.high().stream()));
         }
 
-        /** Less or greater than nothing is neither true nor false, and so is its negation. */
+        /** An ordering comparison with {@code null} is neither true nor false, and neither is its negation. */
         boolean matchNull() {
             return negated ? !withNull && spans.stream().allMatch(Span::listed) : withNull;
         }
     }
 
     /**
-     * FEEL that is more than constants.
+     * A non-constant FEEL expression.
      *
-     * @param names the variables that it reads, with their paths
+     * @param names the paths of the variables that it reads
      */
     record Computed(Set<List<String>> names) implements Cell {}
 
@@ -46,13 +46,13 @@ sealed interface Cell {
 
     record NoFeel() implements Cell {}
 
-    /** The engine takes {@code true} in brackets or before a comma as a test that holds, whatever the input is. */
+    /** The engine treats {@code true} in brackets or before a comma as a test that matches any input. */
     record Misread() implements Cell {}
 
     /**
-     * The values between two ends; a missing end is infinity.
+     * The values between two bounds; a missing bound is infinite.
      *
-     * @param listed whether it is one value that was written as such
+     * @param listed whether it was written as a single value
      */
     record Span(Optional<Value> low, boolean withLow, Optional<Value> high, boolean withHigh, boolean listed) {
 

@@ -40,7 +40,7 @@ import org.camunda.feel.syntaxtree.UnaryTestExpression;
 import org.chancery.engine.gate.FeelText;
 import org.chancery.engine.table.Cell.Span;
 
-/** Reads cells with the engine's own parser, so that both see the same in them. It evaluates nothing. */
+/** Parses cells with the engine's own FEEL parser, so both interpret them identically. Nothing is evaluated. */
 final class CellReader {
 
     private static final FeelEngineApi FEEL = FeelEngineBuilder.forJava().build();
@@ -49,7 +49,7 @@ final class CellReader {
     private static final int STEPS_A_CHARACTER = 100;
     private static final double MOST_STEPS = 20_000_000;
 
-    /** Brackets that surely close, with none inside; a {@code ]} may also open a range. */
+    /** Matches innermost brackets that definitely close; a {@code ]} may also open a range. */
     private static final Pattern INNERMOST = Pattern.compile("[(\\[][^()\\[\\]]*+(?:\\)|](?=\\s*+(?:[,)]|$)))");
 
     private final Effort effort;
@@ -60,14 +60,14 @@ final class CellReader {
         this.effort = effort;
     }
 
-    /** An input entry, or the allowed values of a column. */
+    /** Parses an input entry or the allowed values of a column. */
     Cell tests(String text) {
         return text.equals("-")
                 ? new Cell.Blank()
                 : tests.computeIfAbsent(text, fresh -> read(fresh, FEEL::parseUnaryTests, CellReader::unaryTests));
     }
 
-    /** An output entry, or what a column or a decision computes. */
+    /** Parses an output entry, input expression or literal expression. */
     Cell expression(String text) {
         return expressions.computeIfAbsent(text, fresh -> read(fresh, FEEL::parseExpression, CellReader::result));
     }
@@ -88,7 +88,7 @@ final class CellReader {
         }
     }
 
-    /** The parser tries what follows an open bracket several times over. */
+    /** The parser backtracks several times after each opening bracket. */
     private static double steps(String text) {
         String code = FeelText.TOKENS.matcher(text).replaceAll("x");
         long open = INNERMOST
@@ -178,7 +178,7 @@ final class CellReader {
                 });
     }
 
-    /** There is a day before it, and one after it. */
+    /** Ensures that the previous and next day can be represented. */
     private static boolean isOfAnEra(int year) {
         return year > 0 && year < 10_000;
     }

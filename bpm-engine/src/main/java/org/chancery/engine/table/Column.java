@@ -5,12 +5,12 @@ import java.util.Optional;
 import org.w3c.dom.Element;
 
 /**
- * An input or an output of a table.
+ * An input or output column of a decision table.
  *
- * @param label what stands above it
- * @param expression what an input computes; the name of an output
- * @param type as it is declared; empty if it is not
- * @param allowed the text of its allowed values; empty if it names none
+ * @param label the column header
+ * @param expression the input expression or output name
+ * @param type the declared type; empty if none
+ * @param allowed the text of the allowed values; empty if none
  */
 record Column(String label, String expression, String type, String allowed) {
 
@@ -36,7 +36,7 @@ record Column(String label, String expression, String type, String allowed) {
                 Dmn.child(column, values).map(Dmn::text).orElse(""));
     }
 
-    /** The engine makes a moment of what is declared a date, and leaves values of types that it does not know alone. */
+    /** The engine converts the type "date" to a date and time, and does not convert unknown types. */
     Optional<Value.Kind> kind() {
         return Optional.ofNullable(
                 switch (type) {

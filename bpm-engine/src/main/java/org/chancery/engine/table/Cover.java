@@ -6,10 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Looks for inputs of one box that lie in none of some others, an axis at a time. */
+/** Searches a region, axis by axis, for inputs that no other region covers. */
 final class Cover {
 
-    /** These boxes hold the input so far; what follows from here does not depend on how it came about. */
+    /** The regions that contain the partial input. The rest of the search depends only on this state. */
     private record Way(int axis, BitSet boxes) {}
 
     private final Box wanted;
@@ -28,7 +28,7 @@ final class Cover {
         this.input = new int[wanted.sides().size()];
     }
 
-    /** @return up to {@code most} of them, from different gaps; none only if the boxes cover all that is wanted */
+    /** @return inputs from different gaps, up to the limit; empty only if the target is fully covered */
     static List<int[]> gaps(Box wanted, List<Box> boxes, int most, Effort effort) {
         Cover cover = new Cover(wanted, boxes, most, effort);
         BitSet all = new BitSet();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 
-/** Walks a DMN file of any version: an element's parts stand in its own namespace. */
+/** DOM traversal for any DMN version. Children are matched in their parent's namespace. */
 final class Dmn {
 
     private Dmn() {}
@@ -28,12 +28,12 @@ final class Dmn {
         return children(parent, name).stream().findFirst();
     }
 
-    /** The FEEL of a cell or an expression. */
+    /** Returns the FEEL text of a cell or expression. */
     static String text(Element holder) {
         return child(holder, "text").map(text -> text.getTextContent().strip()).orElse("");
     }
 
-    /** What an analyst calls it. */
+    /** Returns the element's name, or its id if it has none. */
     static String name(Element element) {
         return element.getAttribute(element.getAttribute("name").isBlank() ? "id" : "name");
     }

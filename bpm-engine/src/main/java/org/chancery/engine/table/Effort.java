@@ -1,12 +1,12 @@
 package org.chancery.engine.table;
 
 /**
- * Bounds time and memory, since finding a gap is as hard as satisfiability. It counts steps, each some nanoseconds or a
- * byte, and not time: every node says the same of the same files.
+ * Bounds time and memory, since finding a gap is as hard as satisfiability. It counts steps (a few nanoseconds or one
+ * byte each) rather than time, so every node gets the same result.
  */
 final class Effort {
 
-    /** The steps are used up. */
+    /** Thrown when the budget is used up. */
     static final class Spent extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -21,7 +21,7 @@ final class Effort {
     private long left = OF_A_DEPLOYMENT;
     private long share = OF_A_TABLE;
 
-    /** One table does not take what the others need. */
+    /** Resets the per-table budget, which stops one table from starving the others. */
     void nextTable() {
         share = OF_A_TABLE;
     }

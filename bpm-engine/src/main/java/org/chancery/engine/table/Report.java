@@ -6,10 +6,10 @@ import java.util.Map;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** Takes down what is found of one decision. Every text may name the {@code decision}. */
+/** Collects the findings for one decision. Every finding has the {@code decision} detail. */
 final class Report {
 
-    /** Findings of one kind that are told; whoever has mended them is told the next. */
+    /** Maximum findings reported per code; further ones appear once these are fixed. */
     private static final int MOST = 25;
 
     private static final int LONGEST_DETAIL = 400;
@@ -29,7 +29,7 @@ final class Report {
         this.warnings = warnings;
     }
 
-    /** @param rule id of the rule; empty if the decision as a whole is meant */
+    /** @param rule the rule id; empty for the decision as a whole */
     void error(String rule, String code, Map<String, Object> details) {
         add(errors, rule, code, details);
     }

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.w3c.dom.Element;
 
-/** What the decisions of one file require (DMN 1.3 §6.3.13): it is in that file, and none requires itself. */
+/** Checks that the requirements of a file's decisions (DMN 1.3 §6.3.13) are in the same file and have no cycles. */
 final class Requirements {
 
     private final Element definitions;
@@ -60,7 +60,7 @@ final class Requirements {
         return reached.contains(id);
     }
 
-    /** The engine heeds what follows the {@code #} alone. */
+    /** The engine uses only the fragment after {@code #}. */
     private static List<String> targets(Element decision, String requirement, String reference) {
         List<String> targets = new ArrayList<>();
         for (Element one : Dmn.children(decision, requirement)) {

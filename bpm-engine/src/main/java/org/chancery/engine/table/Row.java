@@ -3,8 +3,8 @@ package org.chancery.engine.table;
 import java.util.List;
 
 /**
- * A rule of a table, with a cell for each column.
+ * A rule of a decision table, with one cell per column.
  *
- * @param number as the editor shows it, from 1
+ * @param number the 1-based number shown in the editor
  */
 record Row(String id, int number, List<Cell> inputs, List<Cell> outputs) {}

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** All inputs of one table. Columns that compute the same share an axis: one value has to pass them all. */
+/** All possible inputs of a table. Columns with the same expression share an axis, since they test the same value. */
 final class Space {
 
-    /** @param axis none if its constants are of several kinds, which leaves its cells uncertain */
+    /** @param axis empty if the constants have mixed types, which makes the cells uncertain */
     private record Input(Column column, List<Integer> columns, Optional<Axis> axis) {
 
         BitSet all() {
@@ -40,32 +40,32 @@ final class Space {
         this.allowed = new Box(inputs.stream().map(this::allowed).toList());
     }
 
-    /** Every input that the table allows. */
+    /** Returns all inputs that the table allows. */
     Box allowed() {
         return allowed;
     }
 
-    /** The allowed inputs that the row matches, whatever its uncertain cells compute. */
+    /** Returns the allowed inputs that the rule matches regardless of its uncertain cells. */
     Box surely(Row row) {
         return box(row.inputs()::get, false);
     }
 
-    /** The allowed inputs that the row matches if its uncertain cells do. */
+    /** Returns the allowed inputs that the rule matches if its uncertain cells match. */
     Box possibly(Row row) {
         return box(row.inputs()::get, true);
     }
 
-    /** One column of each axis. */
+    /** Returns one column per axis. */
     List<Column> columns() {
         return inputs.stream().map(Input::column).toList();
     }
 
-    /** Those whose cells compare with values of several kinds. */
+    /** Returns the columns whose cells have constants of different types. */
     Stream<Column> mixed() {
         return inputs.stream().filter(input -> input.axis().isEmpty()).map(Input::column);
     }
 
-    /** @param pieces one of each axis */
+    /** @param pieces one partition per axis */
     String example(int[] pieces) {
         return IntStream.range(0, pieces.length)
                 .mapToObj(i -> inputs.get(i).column().expression() + " = "

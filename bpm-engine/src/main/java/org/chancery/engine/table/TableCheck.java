@@ -10,21 +10,21 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
 /**
- * Checks the decisions of one deployment, within a bound on the work for all of them. An error is what would fail a
- * case, or what the engine would silently ignore. A finding names the rule where it is about one, else the decision. For
- * one thread.
+ * Checks the decisions of one deployment within a shared work budget. Errors are problems that would fail a case or
+ * that the engine would silently ignore. A finding identifies the rule if there is one, otherwise the decision. Not
+ * thread-safe.
  */
 public final class TableCheck {
 
-    /** The search goes as deep as there are inputs. */
+    /** Bounds the recursion depth, which equals the number of inputs. */
     private static final int MOST_INPUTS = 200;
 
     private final Effort effort = new Effort();
     private final CellReader cells = new CellReader(effort);
 
     /**
-     * @param file its name
-     * @param definitions its document element
+     * @param file the file name
+     * @param definitions the document element
      */
     public Verdict of(String file, Element definitions) {
         List<Finding> errors = new ArrayList<>();
@@ -56,7 +56,7 @@ public final class TableCheck {
         }
     }
 
-    /** Errors first: they are found even where the search for gaps gives up. */
+    /** Checks for errors first, so they are reported even if the gap search exhausts the budget. */
     private void analyse(Table table, Report report) {
         if (table.inputs().size() > MOST_INPUTS) {
             report.warning("", "table.too-large", Map.of());
@@ -72,7 +72,7 @@ public final class TableCheck {
         analysis.idleRows();
     }
 
-    /** Of {@code age} and {@code age >= 18}, not every pair of values occurs. */
+    /** Columns such as {@code age} and {@code age >= 18} are dependent: not every combination can occur. */
     private boolean areIndependent(List<Column> columns, Report report) {
         Map<List<String>, Column> readers = new HashMap<>();
         for (Column column : columns) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.w3c.dom.Element;
 
-/** Reads one table, and tells of each cell that is no FEEL or does not fit its column (DMN 1.3 §8.3). */
+/** Parses a decision table and reports cells that are invalid FEEL or do not match their column (DMN 1.3 §8.3). */
 final class TableReader {
 
     private static final Set<String> NOT_RUN = Set.of("PRIORITY", "OUTPUT ORDER");
@@ -53,7 +53,7 @@ final class TableReader {
         return new Table(policy, table.getAttribute("aggregation"), inputs, allowed, rows);
     }
 
-    /** What a column or a whole decision computes. */
+    /** Checks an input expression or literal expression. */
     void formula(String text) {
         switch (cells.expression(text)) {
             case Cell.NoFeel wrong -> report.error("", "table.formula", Map.of("text", text));
@@ -75,7 +75,7 @@ final class TableReader {
     private Cell allowed(Column column) {
         Cell allowed = cells.tests(column.allowed());
         if (allowed instanceof Cell.Misread) {
-            return new Cell.Blank(); // true, false: the engine never reads allowed values
+            return new Cell.Blank(); // "true, false" is harmless here: the engine never evaluates allowed values
         }
         if (allowed instanceof Cell.NoFeel || misfit(allowed, column).isPresent()) {
             report.error("", "table.allowed", Map.of("column", column.label(), "text", column.allowed()));
@@ -96,7 +96,7 @@ final class TableReader {
         return read;
     }
 
-    /** @return {@link Cell.NoFeel} also for one that does not fit its type: nothing more is said of it */
+    /** @return the cell; {@link Cell.NoFeel} for a type mismatch, which suppresses further findings */
     private Cell cell(Place row, String text, Column column, Cell allowed, boolean output) {
         Cell cell = output ? cells.expression(text) : cells.tests(text);
         Map<String, Object> details = Map.of(
@@ -137,7 +137,7 @@ final class TableReader {
         return column.type().equals("date") && value.text().matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d.*");
     }
 
-    /** A comparison may reach beyond what is allowed; a value that is listed may not. */
+    /** A comparison may extend beyond the allowed values, but a literal must be one of them. */
     private boolean namesWhatIsNotAllowed(Cell cell, Cell allowed) {
         if (!(cell instanceof Cell.Tests tests && allowed instanceof Cell.Tests among)) {
             return false;

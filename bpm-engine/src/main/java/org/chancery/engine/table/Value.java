@@ -8,9 +8,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /**
- * A constant of FEEL. Only values of one kind are compared.
+ * A FEEL constant. Only values of the same kind are comparable.
  *
- * @param number its place among its kind: 0 and 1, days or seconds since 1970; zero for a string
+ * @param number the numeric value: 0 or 1 for booleans, days or seconds since the epoch for dates and times, zero for
+ *     strings
  * @param text empty unless it is a string
  */
 record Value(Kind kind, BigDecimal number, String text) implements Comparable<Value> {
@@ -58,7 +59,7 @@ record Value(Kind kind, BigDecimal number, String text) implements Comparable<Va
         return kind == Kind.STRING ? text.compareTo(other.text) : number.compareTo(other.number);
     }
 
-    /** As FEEL writes it. */
+    /** Returns the value in FEEL syntax. */
     @Override
     public String toString() {
         return switch (kind) {

@@ -1,11 +1,11 @@
 /**
- * What can be known of decisions without deciding a case (DMN 1.3 §6.3, §8.2, §8.3): gaps, overlaps and rows that never
- * count; cells that are no FEEL or do not fit their column; requirements that lead nowhere, or in a circle.
+ * Static analysis of decisions (DMN 1.3 §6.3, §8.2, §8.3). It finds gaps, overlaps and redundant rules, invalid or
+ * mistyped cells, and dangling or cyclic requirements.
  *
- * <p>The constants that a column names cut its values into pieces within which no cell can tell two values apart
- * ({@link org.chancery.engine.table.Axis}). A row is then a box of pieces, and every question is one about sets. A cell
- * that is more than constants may match anything and surely matches nothing: what is found holds whatever it computes,
- * and its row is named as not analysed. Allowed values are believed, though the engine does not enforce them. A missing
- * value is thought of only in columns where a cell says {@code null}.
+ * <p>The constants in a column partition its values into classes that no cell can distinguish further
+ * ({@link org.chancery.engine.table.Axis}). Each rule is then a region of partitions, and every check is a set
+ * operation. A non-constant cell possibly matches everything and definitely matches nothing, so findings hold whatever
+ * it computes; its rule is reported as not analysed. Allowed values are assumed to hold, although the engine does not
+ * enforce them. A missing value is considered only in columns where a cell mentions {@code null}.
  */
 package org.chancery.engine.table;

@@ -6,12 +6,12 @@ import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
-/** Branches of a case share no row that the engine would find changed; a rule about the whole case needs one. */
+/** A case-wide row lock. Parallel branches share no row, so optimistic locking cannot protect case-wide rules. */
 final class CaseLock {
 
     private CaseLock() {}
 
-    /** The case's number, which outlasts its process; of a process outside any case, the id of its root. */
+    /** Returns the case number, which outlives the process, or the root instance id for a process without a case. */
     static String name(ExecutionEntity execution) {
         String root = execution.getRootProcessInstanceId();
         return new CaseTable(DutySession.connection())
@@ -20,7 +20,9 @@ final class CaseLock {
                 .orElse(root);
     }
 
-    /** Waits for whoever has it; what they committed is read from then on. Held until the transaction ends. */
+    /**
+     * Blocks until the lock is acquired; the previous holder's commit is then visible. Held until the transaction ends.
+     */
     static String take(ExecutionEntity execution) {
         Connection connection = DutySession.connection();
         String name = name(execution);

@@ -11,8 +11,9 @@ import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /**
- * All defects are told at once (一次性告知, 行政许可法 Art 32 (4)). A notice opens a round of its case, and only the
- * applicant's answer closes it: until then no step that gives one can begin, however the case came there.
+ * Enforces that all defects are reported in a single correction notice (一次性告知, 行政许可法 Art 32 (4)). A notice opens a
+ * correction round, which only the applicant's response closes. Until then, no other notice step can start, by any
+ * path.
  */
 final class DefectsNotice implements ExecutionListener {
 
@@ -38,7 +39,7 @@ final class DefectsNotice implements ExecutionListener {
         transitions.add(transitions.of("defects-notice").with("round", round));
     }
 
-    /** The applicant completes a task; if it is one that answers a notice, the round is over. */
+    /** Closes the open round if the completed task is a response to a correction notice. */
     static void answered(ExecutionEntity execution, String element) {
         if (ModelDuties.of(execution).answers().contains(element)) {
             String name = CaseLock.take(execution);

@@ -19,17 +19,17 @@ import org.operaton.bpm.engine.impl.persistence.entity.PropertyChange;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
- * The duties of a user task. It listens inside the engine, on every user task, so that no way in goes round it: the
- * console, the REST address and a job alike.
+ * Authorises operations on user tasks. It is an engine listener on every user task, so the console, the REST API and
+ * jobs cannot bypass it.
  *
  * <ul>
- *   <li>Only a member of the department it is offered to, acting for that department and within their jurisdictions, or
- *       the person it falls to, may take or complete it; only its holder may complete, give back or delegate it.
- *   <li>A deputy may do what the absent person may, and the record says for whom.
- *   <li>Nobody decides on an application of their own, and nobody does two steps that the model keeps apart.
- *   <li>A supervisor of its group or an administrator may take it from its holder or hand it over, to somebody who could
- *       take it. That gives no right to complete it.
- *   <li>Nobody completes it without a name.
+ *   <li>Only the named person, or a member of the candidate department who acts for it within their jurisdictions, may
+ *       claim a task. Only the assignee may complete, release or delegate it.
+ *   <li>A substitute has the absent person's permissions, and the record identifies that person.
+ *   <li>No one may decide on their own application or perform two separated steps.
+ *   <li>A supervisor of the group or an administrator may unassign the task or reassign it to an eligible person. This
+ *       gives no right to complete it.
+ *   <li>Completion requires an authenticated actor.
  * </ul>
  */
 final class DutyGuard implements TaskListener {
@@ -65,11 +65,11 @@ final class DutyGuard implements TaskListener {
         String after = Optional.ofNullable(task.getAssignee()).orElse("");
         boolean created = change == null || isNew(task);
         if (created || before.equals(after)) {
-            return; // the model's own assignment, made while another task was completed
+            return; // assigned by the model while another task is being completed
         }
         boolean takes = after.equals(actor.personId());
         Duty now = duty(task);
-        // A task of no group falls to whoever is named, so there it is asked of the new holder.
+        // A task without a group belongs to its assignee, so check against the new assignee.
         String holder = takes && now.groups().isEmpty() && before.isEmpty() ? after : before;
         TaskRights rights = new TaskRights(
                 task, new Duty(now.groups(), now.persons(), Optional.of(holder).filter(id -> !id.isEmpty())), actor);
@@ -90,7 +90,7 @@ final class DutyGuard implements TaskListener {
     private static void handedOver(TaskRights rights, Actor actor, String to) {
         Optional<Member> colleague =
                 DutySession.organisation(DutySession.connection(), main -> new StaffTable(main).find(to));
-        // Whom the engine cannot answer for, only an administrator names; completing is checked all the same.
+        // Only an administrator may assign to a person not on the staff list; completion is still checked.
         boolean may = colleague.isPresent()
                 ? rights.oversees() || rights.holds() && rights.sees()
                 : actor.is(Role.ADMINISTRATOR);
@@ -116,7 +116,7 @@ final class DutyGuard implements TaskListener {
                 .naming("for", seat.personId()));
     }
 
-    /** A task that this very transaction creates has no revision in the database to change. */
+    /** A task created in this transaction has no stored revision yet. */
     private static boolean isNew(TaskEntity task) {
         return Context.getCommandContext()
                 .getDbEntityManager()

@@ -20,8 +20,8 @@ import org.operaton.bpm.engine.impl.task.TaskDefinition;
 import org.operaton.bpm.engine.impl.util.xml.Element;
 
 /**
- * Puts the {@link DutyGuard} on every user task and the {@link WorkerGuard} on every external one as the engine reads a
- * model, and a {@link DefectsNotice} where the model asks for it; callers cannot ask to skip any.
+ * Adds a {@link DutyGuard} to every user task, a {@link WorkerGuard} to every external task, and a
+ * {@link DefectsNotice} where the model declares one. They are built-in listeners, so callers cannot skip them.
  */
 public final class DutyParseListener extends AbstractBpmnParseListener {
 
@@ -77,7 +77,7 @@ public final class DutyParseListener extends AbstractBpmnParseListener {
         return Stream.concat(Stream.of(element), element.elements().stream().flatMap(DutyParseListener::all));
     }
 
-    /** The ids that an element's own extension properties of this name list. */
+    /** Returns the ids listed in the element's own extension properties with this name. */
     private static Set<String> named(Element holder, String property) {
         Set<String> ids = new HashSet<>();
         holder.elements().stream()

@@ -20,16 +20,16 @@ import org.operaton.bpm.engine.impl.interceptor.SessionFactory;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 
-/** What duties need within one command of the engine, from whichever way in it came; it lives as long as the command. */
+/** The task authorisation state of one engine command, from any entry point. */
 public final class DutySession implements InterventionGuard {
 
     private final OwnShard shard;
     private final InstantSource clock;
 
-    /** Read once: a substitution that ends in the middle of an act would leave it half permitted. */
+    /** Cached, so that a substitution cannot expire in the middle of a command. */
     final Map<Actor, Standing> standings = new HashMap<>();
 
-    /** By task id: the seat of somebody else in which it was acted on. */
+    /** By task id, the work scope in which the actor substituted for another person. */
     final Map<String, Seat> stoodIn = new HashMap<>();
 
     /** Ids of the executions on whose external task a worker reports. */
@@ -64,9 +64,9 @@ public final class DutySession implements InterventionGuard {
     }
 
     /**
-     * Asks the tables of the organisation, from within a transaction of any shard.
+     * Queries the organisation tables from a transaction in any shard.
      *
-     * @param own that transaction's connection
+     * @param own the connection of that transaction
      */
     public static <T> T organisation(Connection own, Function<Connection, T> question) {
         OwnShard shard = current().shard;
@@ -90,11 +90,11 @@ public final class DutySession implements InterventionGuard {
 
     @Override
     public void flush() {
-        // it writes nothing of its own
+        // nothing to flush
     }
 
     @Override
     public void close() {
-        // it holds nothing that has to be given back
+        // nothing to release
     }
 }

@@ -14,13 +14,13 @@ import org.chancery.engine.image.SchemaVersions;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
 /**
- * Four eyes and separation of duties in one case: nobody has a hand in two steps that the model of one of its processes
- * keeps apart. A step done by a deputy counts for both persons. Changing the course of the case by hand could leave any
- * step out, so it is kept apart from them all. No role is excepted.
+ * Enforces the four-eyes principle in a case: no person may perform two steps that a model separates. A step performed
+ * by a substitute counts for both people. A manual modification or migration could skip any step, so it conflicts with
+ * all separated steps. No role is exempt.
  */
 final class FourEyes {
 
-    /** In the place of an element: the course was changed by hand. */
+    /** The pseudo element id of a manual modification or migration. */
     private static final String COURSE = "*";
 
     private record Hand(Step step, String person) {
@@ -34,7 +34,7 @@ final class FourEyes {
     private final StepsApart apart;
     private final String process;
 
-    /** Null until they are needed, which in most models is never. */
+    /** Loaded lazily; most models never need it. */
     private List<Hand> hands;
 
     FourEyes(ExecutionEntity execution) {
@@ -43,7 +43,7 @@ final class FourEyes {
         this.process = execution.getProcessDefinition().getKey();
     }
 
-    /** Whether this step has to be another person's than some other. */
+    /** Returns whether the step is separated from any other. */
     boolean binds(String element) {
         return apart.binds(new Step(process, element));
     }
@@ -54,7 +54,7 @@ final class FourEyes {
                 && handsOf(personId).anyMatch(hand -> hand.changedCourse() || others.contains(hand.step()));
     }
 
-    /** @param forWhom the actor again, if they act for themselves */
+    /** @param forWhom equal to the actor unless they act as a substitute */
     void refuseBarred(String element, String actor, String forWhom) {
         if (bars(element, actor)) {
             throw new NotPermitted("task.four-eyes", Map.of());
@@ -64,7 +64,7 @@ final class FourEyes {
         }
     }
 
-    /** A step is being completed: the one place that every way in passes. */
+    /** Checks and records a step's performer. Every entry point passes through here. */
     void done(String element, String actor, String forWhom) {
         if (binds(element) || mayBindLater()) {
             String name = CaseLock.take(execution);
@@ -75,19 +75,19 @@ final class FourEyes {
         }
     }
 
-    /** The process is about to be modified or migrated. */
+    /** Called before the process is modified or migrated. */
     void intervened() {
         Acting.current().map(Actor::personId).ifPresent(person -> {
             String name = CaseLock.take(execution);
             if (handsOf(person).anyMatch(hand -> apart.binds(hand.step()))) {
                 throw new NotPermitted("task.four-eyes-course", Map.of());
             }
-            // also if nothing is kept apart yet: the version to which the case is migrated may do so
+            // record it even if no steps are separated yet, because the target version may separate some
             note(name, new Hand(new Step(process, COURSE), person));
         });
     }
 
-    /** A process that the case calls may get a new version before it begins, and that may name any step. */
+    /** A called process may get a new version before it starts, which may reference any step. */
     private boolean mayBindLater() {
         return StepsApart.spansProcesses(execution);
     }
@@ -113,7 +113,7 @@ final class FourEyes {
         if (hands == null) {
             hands = new ArrayList<>(ask(
                     "select PROCESS_, ELEMENT_, PERSON_ID_ from CH_HAND where CASE_ = ?", CaseLock.name(execution)));
-            // Who completed tasks under a model that did not keep them apart yet, only the engine's history knows.
+            // Tasks completed before the model separated them appear only in the engine's history.
             hands.addAll(ask(
                     "select PROC_DEF_KEY_, TASK_DEF_KEY_, ASSIGNEE_ from ACT_HI_TASKINST where ROOT_PROC_INST_ID_ = ?"
                             + " and DELETE_REASON_ = 'completed' and ASSIGNEE_ is not null",

@@ -23,7 +23,7 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.task.TaskQuery;
 
-/** Which tasks fall to somebody. What is listed is a moment old: whoever acts on it asks the {@link DutyGuard}. */
+/** Lists the tasks available to a user. Results may be stale, so the {@link DutyGuard} checks each command again. */
 final class Inbox {
 
     private final ProcessEngine engine;
@@ -32,12 +32,12 @@ final class Inbox {
         this.engine = engine;
     }
 
-    /** The most urgent first, {@link Tasks#MOST} at most. */
+    /** Returns up to {@link Tasks#MOST} tasks, most urgent first. */
     List<Task> of(Connection connection, Actor actor) {
         return tasks(connection, actor, offeredTo(actor));
     }
 
-    /** Those of one case. */
+    /** Returns the user's tasks in one case. */
     List<Task> of(Connection connection, Actor actor, CaseFile file) {
         return tasks(connection, actor, offeredTo(actor).processInstanceIdIn(instances(file)));
     }
@@ -55,7 +55,7 @@ final class Inbox {
         return query.endOr();
     }
 
-    /** The case's own process and all that it called. */
+    /** Returns the root process instance and all called instances. */
     private String[] instances(CaseFile file) {
         return Stream.concat(
                         Stream.of(file.rootId()),
@@ -86,7 +86,7 @@ final class Inbox {
             Map<String, Duty> duties = new OpenDuties(connection).of(page);
             for (org.operaton.bpm.engine.task.Task task : page) {
                 Optional<CaseFile> file = Optional.ofNullable(cases.get(task.getProcessInstanceId()));
-                // Somebody may complete it just now: then it has no duty left, and the list is a moment old.
+                // A task completed concurrently has no candidates left.
                 Duty duty = duties.get(task.getId());
                 if (inbox.size() < Tasks.MOST && mayTake(actor, duty, file)) {
                     inbox.add(task(task, duty, file));

@@ -6,11 +6,11 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 
 /**
- * What a process's model demands of those who work on it; kept with its parsed definition.
+ * The constraints that a model places on its tasks, stored with the parsed definition.
  *
- * @param separate a step to those that whoever does it must not do, both ways round; some may be of other processes
- * @param calls keys of the processes that it calls
- * @param answers ids of the applicant's tasks that answer a defects notice
+ * @param separate for each step, the steps that the same person must not perform; symmetric, and may span processes
+ * @param calls the keys of the called processes
+ * @param answers the ids of the applicant's tasks that respond to a correction notice
  */
 record ModelDuties(Map<Step, Set<Step>> separate, Set<String> calls, Set<String> answers) {
 

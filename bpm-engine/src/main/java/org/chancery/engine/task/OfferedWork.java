@@ -13,12 +13,12 @@ import org.operaton.bpm.engine.impl.interceptor.SessionFactory;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskManager;
 
-/** A worker fetches only what {@link WorkerRights} let it do, however much of other people's lies before that. */
+/** Fetches only the external tasks that {@link WorkerRights} allows, however many other tasks precede them. */
 public final class OfferedWork extends ExternalTaskManager {
 
     private OfferedWork() {}
 
-    /** To be added to the engine's configuration; it takes the place of Operaton's own. */
+    /** Returns the session factory that replaces Operaton's in the engine configuration. */
     public static SessionFactory factory() {
         return new SessionFactory() {
             @Override

@@ -21,15 +21,18 @@ import org.chancery.engine.organisation.StaffTable;
 import org.chancery.engine.organisation.SubstitutionTable;
 
 /**
- * Which work is somebody's at a moment. A task that a deputy takes for an absent person is held by that person, so
- * nothing has to be given back when the period is over. Of one task, {@link TaskRights} tells all at once.
+ * The work scopes in which an actor may work at a given time. A task that a substitute claims is assigned to the absent
+ * person, so nothing needs reassigning when the substitution ends. For a single task, use {@link TaskRights}.
  *
- * @param own what their account grants and their position leaves of it
- * @param lent the seats of those they stand in for; never what these were lent themselves
+ * @param own the account's groups, restricted by the actor's position
+ * @param lent the work scopes of the people they substitute for; not transitive
  */
 public record Standing(Actor actor, Seat own, List<Seat> lent) {
 
-    /** @param connection of a running {@link org.chancery.engine.casefile.Transactions transaction} of any shard */
+    /**
+     * @param connection the connection of an active {@link org.chancery.engine.casefile.Transactions transaction} in
+     *     any shard
+     */
     public static Standing of(Connection connection, Actor actor, Instant now) {
         if (Duty.departments(actor).isEmpty()) {
             return new Standing(actor, new Seat(actor.personId(), Set.of(), Set.of(), Set.of()), List.of());
@@ -48,7 +51,7 @@ public record Standing(Actor actor, Seat own, List<Seat> lent) {
         });
     }
 
-    /** Now, in the transaction that runs on this thread, which reads it once. */
+    /** Returns the current authority, cached for this thread's transaction. */
     public static Standing of(Actor actor) {
         DutySession session = DutySession.current();
         return session.standings.computeIfAbsent(actor, who -> of(DutySession.connection(), who, session.now()));
@@ -64,20 +67,23 @@ public record Standing(Actor actor, Seat own, List<Seat> lent) {
         return new Seat(member.personId(), member.groups(), services, member.jurisdictions());
     }
 
-    /** Their own first. */
+    /** Returns all work scopes, the actor's own first. */
     public List<Seat> seats() {
         return Stream.concat(Stream.of(own), lent.stream()).toList();
     }
 
-    /** The seats in which they could do a task: its holder's first, then their own. None in a case of their own. */
+    /**
+     * Returns the work scopes that qualify for a task: the assignee's first, then the actor's own. None for a
+     * department's task in their own case.
+     */
     public List<Seat> seatsFor(Duty duty, Optional<CaseFile> file) {
         return seatsFor(duty, file.map(CaseFile::applicant), seat -> covers(seat, file));
     }
 
     /**
-     * The same for whoever knows the case without its file; it needs no transaction.
+     * A variant that needs neither the case entity nor a transaction.
      *
-     * @param covers whether the case is among a seat's services and jurisdictions
+     * @param covers whether a work scope's services and jurisdictions include the case
      */
     public List<Seat> seatsFor(Duty duty, Optional<String> applicant, Predicate<Seat> covers) {
         if (duty.groups().isEmpty()) {

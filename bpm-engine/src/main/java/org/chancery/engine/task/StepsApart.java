@@ -11,7 +11,7 @@ import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 
-/** The steps that are kept apart in one case, whichever of its processes says so. */
+/** The separation-of-duties constraints of a case, merged from all its processes. */
 final class StepsApart {
 
     private final Map<Step, Set<Step>> separate = new HashMap<>();
@@ -29,13 +29,13 @@ final class StepsApart {
         }
     }
 
-    /** Whether its case calls processes. */
+    /** Returns whether the case involves called processes. */
     static boolean spansProcesses(ExecutionEntity execution) {
         return !execution.getProcessInstanceId().equals(execution.getRootProcessInstanceId())
                 || !ModelDuties.of(execution).calls().isEmpty();
     }
 
-    /** With the newest versions of what it calls: those that have not begun yet bind as well. */
+    /** Includes the latest versions of called processes, whose constraints apply even before they start. */
     private void add(ModelDuties model) {
         model.separate()
                 .forEach((step, others) ->
@@ -58,7 +58,7 @@ final class StepsApart {
         return Context.getProcessEngineConfiguration().getDeploymentCache();
     }
 
-    /** Those that whoever does this one must not do. */
+    /** Returns the steps that this step's performer must not perform. */
     Set<Step> from(Step step) {
         return separate.getOrDefault(step, Set.of());
     }

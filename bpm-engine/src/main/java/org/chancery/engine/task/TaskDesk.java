@@ -37,7 +37,10 @@ import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.history.HistoricTaskInstance;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
-/** The face of tasks. Duties are checked by the {@link DutyGuard} inside the engine; here they are told early. */
+/**
+ * Lists, claims and completes user tasks. The {@link DutyGuard} enforces permissions; this class only checks them
+ * early.
+ */
 public final class TaskDesk implements Tasks {
 
     private final Transactions transactions;
@@ -77,7 +80,7 @@ public final class TaskDesk implements Tasks {
         try {
             return detail(actor, taskId);
         } catch (EngineException.NotPermitted | EngineException.Failed e) {
-            // Completed between two of the reads: the task was found, its candidates or its execution no more.
+            // The task may have been completed between two reads, removing its candidates or execution.
             throw transactions
                     .run(connection -> completed(connection, taskId, actor))
                     .<EngineException>map(found -> found)
@@ -102,12 +105,12 @@ public final class TaskDesk implements Tasks {
         });
     }
 
-    /** What the form shows of the case; nothing else leaves the engine. */
+    /** Returns only the case values that the form shows. */
     private Map<String, Object> values(Connection connection, TaskEntity task, FormSchema form, CaseFile file) {
         Map<String, FieldTable.Opened> personal = new FieldTable(connection, keys).of(file.number());
         Map<String, Object> values = new HashMap<>();
         for (FormField field : form.fields()) {
-            // A form that takes the field in as public would write in clear what another one sealed.
+            // Never fill a public field with personal data: submitting the form would store it in plaintext.
             Optional<Object> value = Optional.ofNullable(personal.get(field.key()))
                     .filter(kept -> field.personal())
                     .flatMap(FieldTable.Opened::value)
@@ -118,7 +121,7 @@ public final class TaskDesk implements Tasks {
         return values;
     }
 
-    /** An erased entry of a list keeps its empty line where it is read, and is not offered to be filled in again. */
+    /** An erased list entry appears as an empty row in a read-only list, and is omitted from an editable one. */
     private static Object shown(FormField field, Object kept) {
         Object shown = FormInput.shown(field, kept);
         return field.takesPersonal() && field.isOfPersons() && shown instanceof List<?> entries
@@ -132,7 +135,7 @@ public final class TaskDesk implements Tasks {
             TaskEntity task = find(connection, taskId, actor);
             TaskRights rights = TaskRights.of(task, actor);
             Seat seat = rights.seat();
-            // Told from within the transaction: a moment later it may have been given back.
+            // Report the assignee from inside the transaction, since the task may be released right after.
             if (task.getAssignee() != null && !rights.holds()) {
                 throw DutyGuard.held(task.getAssignee());
             }
@@ -159,7 +162,7 @@ public final class TaskDesk implements Tasks {
         try {
             act(actor, taskId, completion);
         } catch (EngineException.NotCurrent e) {
-            // Somebody whom the case knew nothing of before has no key yet; making one has to wait for a quorum.
+            // A new data subject has no key yet. Creating one needs a quorum, so do it outside the transaction.
             if (caseKeys.exist(persons)) {
                 throw e;
             }
@@ -178,7 +181,7 @@ public final class TaskDesk implements Tasks {
         if (task.getAssignee() == null) {
             engine.getTaskService().claim(taskId, actor.personId());
         } else if (rights.holds() && !rights.duty().isHeldBy(actor)) {
-            engine.getTaskService().setAssignee(taskId, actor.personId()); // a deputy signs with their own name
+            engine.getTaskService().setAssignee(taskId, actor.personId()); // a substitute completes under their own name
         }
         Map<String, Object> variables = new HashMap<>();
         form.fields().stream()
@@ -194,7 +197,7 @@ public final class TaskDesk implements Tasks {
         engine.getTaskService().complete(taskId, variables);
     }
 
-    /** Told at the fields, so that whoever fills in the form knows which to leave empty. */
+    /** Reports errors per field, so that the user knows which to leave empty. */
     private void refuseErased(PersonalEntries personal) {
         List<Problem> problems = personal.about(keys::erased).stream()
                 .map(name -> new Problem(name, "field.person-erased", Map.of()))
@@ -221,17 +224,17 @@ public final class TaskDesk implements Tasks {
                 list -> fields.places(file.number(), list));
     }
 
-    /** Does something to an open task, as claiming does: in one transaction, and telling who was faster. */
+    /** Changes an open task in one transaction. On a conflict, reports the user who acted first. */
     public void change(Actor actor, String taskId, BiConsumer<Connection, TaskEntity> change) {
         act(actor, taskId, connection -> change.accept(connection, find(connection, taskId, actor)));
     }
 
-    /** Asks something of an open task; of one that is gone it tells who completed it. */
+    /** Queries an open task. If it has ended, reports the user who completed it. */
     public <T> T read(Actor actor, String taskId, BiFunction<Connection, TaskEntity, T> question) {
         return transactions.run(connection -> question.apply(connection, find(connection, taskId, actor)));
     }
 
-    /** Runs an act on a task in one transaction; if it fails because the task is gone, says who was faster. */
+    /** Runs a command in one transaction, and translates a lost race into an error that names the other user. */
     private void act(Actor actor, String taskId, Consumer<Connection> act) {
         try {
             Acting.as(
@@ -251,7 +254,7 @@ public final class TaskDesk implements Tasks {
                     .<EngineException>map(found -> found)
                     .orElse(e);
         } catch (EngineException.NotPermitted e) {
-            // A task that another clerk completes at this moment has lost its candidates before it is gone.
+            // A concurrently completed task loses its candidates before it disappears.
             throw transactions
                     .run(connection -> completed(connection, taskId, actor))
                     .<EngineException>map(found -> found)
@@ -259,7 +262,7 @@ public final class TaskDesk implements Tasks {
         }
     }
 
-    /** Who completed or holds a task that this person lost, if somebody else does and it could have been theirs. */
+    /** Returns the conflict if another user completed or claimed a task for which the actor was eligible. */
     private Optional<AlreadyDone> faster(Connection connection, String taskId, Actor actor) {
         return completed(connection, taskId, actor)
                 .or(() -> Optional.ofNullable((TaskEntity) engine.getTaskService()
@@ -279,7 +282,7 @@ public final class TaskDesk implements Tasks {
                 .map(TaskDesk::done);
     }
 
-    /** @throws NotPermitted if the task is gone and could never have been this person's: who did it is not told then */
+    /** @throws NotPermitted if the task has ended and the actor was not eligible, so its performer is not revealed */
     private TaskEntity find(Connection connection, String taskId, Actor actor) {
         org.operaton.bpm.engine.task.Task task =
                 engine.getTaskService().createTaskQuery().taskId(taskId).singleResult();
@@ -297,7 +300,7 @@ public final class TaskDesk implements Tasks {
         throw new NotFound("task", taskId);
     }
 
-    /** Whose a task was that is gone: its candidates are gone with it, so its model says. */
+    /** Derives an ended task's assignment from its model, because its candidates were deleted. */
     private Duty duty(HistoricTaskInstance task) {
         Set<String> groups = models.files()
                 .process(task.getProcessDefinitionId())

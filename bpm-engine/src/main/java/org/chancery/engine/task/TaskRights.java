@@ -17,8 +17,8 @@ import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
 
 /**
- * What one person may do with one open task. The {@link DutyGuard} refuses by it, and screens are told by it. Only
- * within the transaction in which it was made.
+ * The permissions of one user on one open task, enforced by the {@link DutyGuard} and shown by the views. Valid only in
+ * the transaction that created it.
  */
 public final class TaskRights {
 
@@ -30,7 +30,7 @@ public final class TaskRights {
     private final List<Seat> seats;
     private final FourEyes eyes;
 
-    /** @param duty the task's, as it is or was before a change */
+    /** @param duty the task's current assignment, or the one before a change */
     TaskRights(TaskEntity task, Duty duty, Actor actor) {
         this.task = task;
         this.actor = actor;
@@ -57,22 +57,25 @@ public final class TaskRights {
         return duty;
     }
 
-    /** Whether the task falls to them at all, in their own seat or a lent one. */
+    /** Returns whether the user is a candidate, in person or as a substitute. */
     public boolean sees() {
         return !seats.isEmpty();
     }
 
-    /** Whether it falls to them and no duty of two persons bars them: only such a task is offered as the next one. */
+    /**
+     * Returns whether the user is a candidate and not excluded by separation of duties. Only such tasks open
+     * automatically.
+     */
     public boolean mayTake() {
         return sees() && !isBarred(seat());
     }
 
-    /** Whether they hold it, or stand in for whoever does. */
+    /** Returns whether the user is the assignee or substitutes for them. */
     public boolean holds() {
         return duty.isHeldBy(actor) || duty.holder().flatMap(this::lentBy).isPresent();
     }
 
-    /** Whether they may take it from its holder and give it to another. */
+    /** Returns whether the user may reassign the task from another assignee. */
     public boolean oversees() {
         return actor.is(Role.ADMINISTRATOR)
                 || actor.is(Role.SUPERVISOR) && Standing.reaches(standing.own(), duty, file);
@@ -83,9 +86,9 @@ public final class TaskRights {
     }
 
     /**
-     * The seat in which they act on it: its holder's, or else the first that is not barred.
+     * Returns the work scope in which the user acts: the assignee's, or else the first that is not excluded.
      *
-     * @throws NotPermitted if it does not fall to them
+     * @throws NotPermitted if the user is not a candidate
      */
     public Seat seat() {
         if (seats.isEmpty()) {
@@ -98,7 +101,7 @@ public final class TaskRights {
                 : seats.stream().filter(seat -> !isBarred(seat)).findFirst().orElse(seats.getFirst());
     }
 
-    /** Why a task falls to none of somebody's seats. */
+    /** Returns the reason why none of the user's work scopes qualifies. */
     static NotPermitted refusal(Standing standing, Duty duty, Optional<CaseFile> file) {
         Actor actor = standing.actor();
         if (duty.groups().isEmpty()) {
@@ -115,14 +118,14 @@ public final class TaskRights {
                 : new NotPermitted("task.other-jurisdiction", Map.of());
     }
 
-    /** The seat of this absent person, if the task falls to them through it. */
+    /** Returns the absent person's work scope, if it qualifies the user for the task. */
     Optional<Seat> lentBy(String absent) {
         return seats.stream()
                 .filter(seat -> seat != standing.own() && seat.personId().equals(absent))
                 .findFirst();
     }
 
-    /** @throws NotPermitted if the task does not fall to their own seat */
+    /** @throws NotPermitted if the user's own work scope does not qualify */
     Seat ownSeat() {
         if (!seats.contains(standing.own())) {
             throw refusal(standing, duty, file);
@@ -143,19 +146,19 @@ public final class TaskRights {
         return eyes.bars(task.getTaskDefinitionKey(), personId);
     }
 
-    /** @throws NotPermitted if they, or the one whose seat it is, did a step that is to be another person's */
+    /** @throws NotPermitted if the user, or the person they substitute for, performed a separated step */
     void refuseBarred(Seat seat) {
         eyes.refuseBarred(task.getTaskDefinitionKey(), actor.personId(), seat.personId());
     }
 
-    /** Why the task cannot go to a member of the staff; empty if it can. */
+    /** Returns the reason why the task cannot be assigned to this staff member; empty if it can. */
     public Optional<NotPermitted> against(Member colleague) {
         return Standing.reaches(Standing.seat(colleague, Set.of()), duty, file) && !isRecused(colleague.account())
                 ? against(colleague.personId())
                 : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
     }
 
-    /** As far as that can be told of somebody of whom nothing is known. */
+    /** Checks only separation of duties, which needs no staff record. */
     Optional<NotPermitted> against(String personId) {
         return isBarred(personId) ? Optional.of(new NotPermitted("task.colleague-barred", Map.of())) : Optional.empty();
     }

@@ -9,13 +9,12 @@ import org.operaton.bpm.engine.delegate.DelegateExecution;
 import org.operaton.bpm.engine.delegate.ExecutionListener;
 import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
 
-/** Holds the end of an external task to {@link FourEyes}: the person is the one whose account the worker uses. */
+/** Applies the {@link FourEyes} when an external task ends. The performer is the owner of the worker's account. */
 record WorkerGuard(String element) implements ExecutionListener {
 
     @Override
     public void notify(DelegateExecution execution) {
-        // An error or a condition that follows from a report is the worker's verdict too, though told as a
-        // cancellation.
+        // An error or condition triggered by the worker's report counts as its decision, although it cancels the task.
         if (execution.isCanceled() && !DutySession.current().reported.contains(execution.getId())) {
             return;
         }

@@ -12,8 +12,9 @@ import org.chancery.engine.identity.Duty;
 import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 
 /**
- * Which external tasks are a worker's. Its account is one of the staff: confined by its position, stopped when off duty,
- * and one pair of eyes. It stands in for nobody. Only within the transaction in which it was made.
+ * Decides which external tasks a worker may process. Its account is treated like a staff member: restricted by its
+ * position, blocked when off duty, and subject to separation of duties. It never acts as a substitute. Valid only in
+ * the transaction that created it.
  */
 public final class WorkerRights {
 
@@ -23,7 +24,7 @@ public final class WorkerRights {
         this.seat = seat;
     }
 
-    /** @throws NotPermitted if the account is off duty, or its position leaves out the group of workers */
+    /** @throws NotPermitted if the account is off duty, or its position excludes the worker group */
     public static WorkerRights of(Actor actor) {
         Seat seat = Standing.of(actor).own();
         if (!seat.groups().contains(Duty.workers(actor))) {
@@ -32,14 +33,16 @@ public final class WorkerRights {
         return new WorkerRights(seat);
     }
 
-    /** @throws NotPermitted if it is confined to jurisdictions: which cases a message or signal reaches is not known before */
+    /**
+     * @throws NotPermitted if the worker is limited to some jurisdictions, since a message or signal may reach any case
+     */
     public void requireEverywhere() {
         if (!seat.jurisdictions().isEmpty()) {
             throw new NotPermitted("task.worker-confined", Map.of());
         }
     }
 
-    /** @throws NotPermitted if the case is another jurisdiction's, or the step has to be another person's */
+    /** @throws NotPermitted if the case is in another jurisdiction, or separation of duties excludes the worker */
     void require(ExternalTaskEntity task) {
         if (!covers(task)) {
             throw new NotPermitted("task.other-jurisdiction", Map.of());
@@ -56,12 +59,14 @@ public final class WorkerRights {
     }
 
     boolean mayTake(ExternalTaskEntity task) {
-        return task.getExecution(false) != null // or it was completed this moment
+        return task.getExecution(false) != null // null if completed concurrently
                 && covers(task)
                 && !new FourEyes(task.getExecution()).bars(task.getActivityId(), seat.personId());
     }
 
-    /** Ids of the tasks of a topic that lie outside its jurisdictions, in one statement: they may be many. */
+    /**
+     * Returns the ids of the topic's tasks outside the worker's jurisdictions. Uses one query, as there may be many.
+     */
     List<String> elsewhere(String topic) {
         if (seat.jurisdictions().isEmpty()) {
             return List.of();

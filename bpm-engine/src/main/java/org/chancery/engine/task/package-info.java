@@ -1,2 +1,2 @@
-/** Work for people: the inbox, and the duties that hold whichever way a task is taken or completed. */
+/** User tasks, and the authorisation that applies to claiming and completing them at every entry point. */
 package org.chancery.engine.task;

@@ -12,16 +12,16 @@ import org.chancery.ledger.PersonKeys;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.operaton.bpm.engine.impl.cfg.ProcessEnginePlugin;
 
-/** What stands above Operaton on a node. It is handed in, since it holds the desk that plays scenarios. */
+/** The service layer on top of Operaton. It is injected, because that layer contains the scenario service itself. */
 public interface Above {
 
     /** To be added to the engine's configuration before it is built. */
     ProcessEnginePlugin plugin();
 
-    /** Opens faces that have read nothing yet, and have no threads. */
+    /** Creates services with empty caches and no threads. */
     Faces open(ProcessEngineConfigurationImpl engine, Ledger ledger, Function<Leaf, Optional<PrivatePart>> opening);
 
-    /** @param round sees once to all that a leader sees to unasked */
+    /** @param round runs the leader's background tasks once */
     record Faces(Desks desks, DeployedModels models, Runnable round) {}
 
     @FunctionalInterface

@@ -6,12 +6,12 @@ import org.operaton.bpm.engine.BadUserRequestException;
 import org.operaton.bpm.engine.impl.cfg.IdGenerator;
 
 /**
- * Ends a model that does not end. Every step, instance, job and change of a variable asks for an id, also in the middle
- * of one command, so this is where they are counted. For one thread at a time.
+ * Aborts a model that does not terminate. Every step, instance, job and variable change needs an id, so counting ids
+ * also stops a loop inside a single command. Not thread-safe.
  */
 final class Fuse implements IdGenerator {
 
-    /** A whole case of P01 takes under a thousand. */
+    /** A complete business registration needs fewer than a thousand. */
     private static final int MOST_IDS = 20_000;
 
     private final long series = UUID.randomUUID().getMostSignificantBits();
@@ -20,7 +20,7 @@ final class Fuse implements IdGenerator {
     private int given;
     private boolean blown;
 
-    /** @param full whether there is no room for more records */
+    /** @param full whether the ledger is full */
     Fuse(BooleanSupplier full) {
         this.full = full;
     }
@@ -39,9 +39,9 @@ final class Fuse implements IdGenerator {
         blown |= ++given > MOST_IDS
                 || full.getAsBoolean()
                 || Thread.currentThread().isInterrupted();
-        if (blown) { // of a kind that the engine does not log as an error
+        if (blown) { // an exception type that the engine does not log as an error
             throw new BadUserRequestException("the scenario does not terminate");
         }
-        return new UUID(series, ++last).toString(); // in order, so that what is sorted by id is the same in each run
+        return new UUID(series, ++last).toString(); // sequential, so that ordering by id is deterministic
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.ledger.PersonKeys;
 
-/** The keys of a scenario's invented persons, none of whom asks to be erased. For one thread at a time. */
+/** In-memory subject keys for a scenario's fictitious persons. Erasure is not supported. Not thread-safe. */
 final class MemoryKeys implements PersonKeys {
 
     private static final int KEY_BYTES = 32;

@@ -20,7 +20,7 @@ import org.chancery.ledger.Members;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.Witnesses;
 
-/** Keeps records in order, and proves nothing of them: it has no tree, no key and no quorum. For one thread at a time. */
+/** An in-memory ledger without a Merkle tree, keys or quorum, so it provides no proofs. Not thread-safe. */
 final class MemoryLedger implements Ledger {
 
     static final long TERM = 1;
@@ -32,7 +32,7 @@ final class MemoryLedger implements Ledger {
     private final Map<UUID, Committed> byId = new HashMap<>();
     private long bytes;
 
-    /** Forgets all but the first so many leaves. */
+    /** Removes all leaves from this index on. */
     void cutTo(int size) {
         while (leaves.size() > size) {
             Leaf last = leaves.removeLast();
@@ -41,7 +41,7 @@ final class MemoryLedger implements Ledger {
         }
     }
 
-    /** Whether it holds more than any scenario needs. */
+    /** Returns whether the ledger is larger than any scenario needs. */
     boolean isFull() {
         return bytes > MOST_BYTES;
     }
@@ -90,7 +90,7 @@ final class MemoryLedger implements Ledger {
         return from >= end ? List.of() : List.copyOf(leaves.subList((int) from, (int) end));
     }
 
-    /** Followers hear of what others append, and there are no others. */
+    /** Listeners receive only other nodes' appends, and there are none. */
     @Override
     public long follow(Follower follower) {
         return leaves.size();
@@ -160,7 +160,7 @@ final class MemoryLedger implements Ledger {
         cutTo(0);
     }
 
-    /** What never leaves the memory needs no key. */
+    /** The data never leaves memory, so it is not encrypted. */
     private record Clear() implements GroupCipher {
 
         @Override

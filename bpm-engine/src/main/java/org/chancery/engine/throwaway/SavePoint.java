@@ -16,17 +16,17 @@ import javax.sql.DataSource;
 import org.chancery.engine.EngineException;
 
 /**
- * All that an engine in memory holds at one moment. Going back to it takes milliseconds, a new engine seconds.
+ * The complete state of a sandbox engine. Restoring it takes milliseconds, whereas a new engine takes seconds.
  *
- * @param rows by table
- * @param leaves how many its ledger has
+ * @param rows the rows by table
+ * @param leaves the ledger size
  */
 record SavePoint(Map<String, List<Object[]>> rows, int leaves) {
 
     private static final String TABLES = "select table_name from information_schema.tables"
             + " where table_schema = current_schema and table_type = 'BASE TABLE'";
 
-    /** @param database not behind the gate */
+    /** @param database the ungated database */
     static SavePoint of(DataSource database, MemoryLedger ledger) {
         try (Connection connection = database.getConnection()) {
             Map<String, List<Object[]>> rows = new HashMap<>();

@@ -33,8 +33,9 @@ import org.operaton.bpm.engine.ProcessEngines;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * An engine that has a node's works, checks and calendars, and nothing else of it: no row, record, key, clock or channel
- * for notices. Nothing in it runs by itself. For one thread at a time, on which no other engine has a command open.
+ * An isolated engine that shares only a node's service task handlers, field checks and calendars: no rows, records,
+ * keys, clock or notification channels. It runs nothing in the background. Not thread-safe; the calling thread must not
+ * be inside a command of another engine.
  */
 public final class ThrowAwayEngine implements Turns.Kept {
 
@@ -54,10 +55,10 @@ public final class ThrowAwayEngine implements Turns.Kept {
     private Above.Faces faces;
     private Optional<Deployed> deployed = Optional.empty();
 
-    /** @param hash of the files */
+    /** @param hash the hash of the deployed files */
     private record Deployed(String hash, SavePoint point) {}
 
-    /** @param others services that are in force beside whatever is tried; one that is refused today is left out */
+    /** @param others the services to deploy alongside the files under test; those that fail validation are skipped */
     public ThrowAwayEngine(EngineConfig node, Above.Maker maker, List<ModelFiles> others) {
         officeTime = node.clock();
         clock = new SeparateClock(officeTime.instant());
@@ -93,12 +94,12 @@ public final class ThrowAwayEngine implements Turns.Kept {
                 Map.of(),
                 Optional.of(gate));
         built.setIdGenerator(fuse);
-        ProcessEngines.unregister(built.buildProcessEngine()); // nobody is to find it by its name
+        ProcessEngines.unregister(built.buildProcessEngine()); // prevents lookup by name
         gate.onRefusal(new EngineCaches(built)::drop);
         return built;
     }
 
-    /** One may call another, which has to be there first. */
+    /** Repeats until no more succeed, because a service may call another that must be deployed first. */
     private void deployAll(List<ModelFiles> services) {
         List<ModelFiles> left = new ArrayList<>(services);
         boolean more = true;
@@ -122,9 +123,9 @@ public final class ThrowAwayEngine implements Turns.Kept {
     }
 
     /**
-     * Forgets every case, and has these files in force. Its clock stands at the office's time.
+     * Removes all cases, deploys these files and sets the clock to the node's time.
      *
-     * @throws ModelRefused as a node refuses them
+     * @throws ModelRefused if a node would reject the files
      */
     public void begin(ModelFiles files) {
         clock.move(officeTime.instant().truncatedTo(ChronoUnit.MINUTES));
@@ -150,15 +151,15 @@ public final class ThrowAwayEngine implements Turns.Kept {
         keys.forget();
         gate.held().become(HeldLeaves.allBelow(point.leaves()));
         gate.open(MemoryLedger.TERM);
-        faces = above.open(settings, ledger, this::open); // the last ones remember leaves that are gone
+        faces = above.open(settings, ledger, this::open); // the previous services have cached removed leaves
     }
 
-    /** Whether it was stopped since it began, for doing more than any case does. */
+    /** Returns whether the step limit aborted execution since the last reset. */
     public boolean ranAway() {
         return fuse.isBlown();
     }
 
-    /** Of this beginning. */
+    /** Returns the services, which are valid until the next reset. */
     public Above.Faces faces() {
         return faces;
     }

@@ -19,9 +19,9 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 
 /**
- * A node's throw-away engines: two at most, made when they are needed, kept for the next scenario, and closed when nobody
- * has asked for a while. Each turn has a thread of its own, which knows nothing of who acts in the office. It must not
- * read the office's database: it may be interrupted, and H2 then closes its file. Thread-safe.
+ * A node's pool of up to two sandbox engines, created on demand and closed when idle. Each run has its own thread,
+ * without the caller's actor. A run must not read the live database: it may be interrupted, and H2 would then close its
+ * file. Thread-safe.
  */
 public final class Turns<E extends Turns.Kept> {
 
@@ -34,22 +34,22 @@ public final class Turns<E extends Turns.Kept> {
     private final ScheduledThreadPoolExecutor closing = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("scenario-idle").factory());
 
-    /** An engine, as far as it matters here. */
+    /** The operations that the pool needs from an engine. */
     public interface Kept {
 
-        /** Whether it can begin with them without deploying. */
+        /** Returns whether the engine can start with these files without deploying them. */
         boolean holds(ModelFiles files);
 
         void close();
     }
 
-    /** How long one waits for a turn, how long it may last, and how long an engine is kept after it. */
+    /** The maximum wait for an engine, the maximum run time, and the idle time before an engine is closed. */
     record Times(Duration waiting, Duration longest, Duration kept) {}
 
     /** @param since in nanoseconds */
     private record Warm<E>(List<ModelFiles> others, E engine, long since) {}
 
-    /** @param making an engine with these other services in force */
+    /** @param making creates an engine with the given other services deployed */
     public Turns(Function<List<ModelFiles>, E> making) {
         this(making, new Times(Duration.ofMinutes(1), Duration.ofMinutes(2), Duration.ofMinutes(5)));
     }
@@ -62,10 +62,10 @@ public final class Turns<E extends Turns.Kept> {
     }
 
     /**
-     * Waits for a turn, and for its end.
+     * Waits for a free engine and runs the work.
      *
-     * @param files with which the engine is going to begin
-     * @return empty if it took too long and was broken off
+     * @param files the files that the work will deploy
+     * @return empty if the work timed out and was cancelled
      */
     public <T> Optional<T> take(List<ModelFiles> others, ModelFiles files, Function<E, T> use) {
         try {
@@ -78,7 +78,7 @@ public final class Turns<E extends Turns.Kept> {
         return have(others, files, use);
     }
 
-    /** Takes a turn only if none is taken. Whoever comes meanwhile waits for its engine, and does not make another. */
+    /** Runs the work only if the pool is idle. Concurrent callers wait for its engine instead of creating another. */
     public void takeAlone(List<ModelFiles> others, ModelFiles files, Function<E, ?> use) {
         if (free.tryAcquire(AT_A_TIME)) {
             try {
@@ -89,15 +89,15 @@ public final class Turns<E extends Turns.Kept> {
         }
     }
 
-    /** Has a turn that was taken, and gives it back. */
+    /** Runs the work with an acquired permit, and releases it. */
     private <T> Optional<T> have(List<ModelFiles> others, ModelFiles files, Function<E, T> use) {
-        AtomicBoolean awaited = new AtomicBoolean(true); // FEEL takes the thread's own flag down when it heeds it
+        AtomicBoolean awaited = new AtomicBoolean(true); // a separate flag, because FEEL clears the thread's interrupt status
         FutureTask<T> turn = new FutureTask<>(() -> use(others, files, use, awaited::get));
         Thread.ofPlatform().daemon().name("scenario").start(() -> {
             try {
                 turn.run();
             } finally {
-                free.release(); // only now: what cannot be broken off keeps its turn, and takes no third processor
+                free.release(); // release only now, so that uninterruptible work still counts against the limit
             }
         });
         try {
@@ -132,13 +132,13 @@ public final class Turns<E extends Turns.Kept> {
             if (sound) {
                 keep(new Warm<>(others, engine, System.nanoTime()));
             } else {
-                Thread.interrupted(); // or closing would be broken off too
+                Thread.interrupted(); // clear the flag, or closing would be interrupted too
                 engine.close();
             }
         }
     }
 
-    /** Best one that has these files deployed. If none fits, one makes room for the engine that is made. */
+    /** Prefers an engine that has these files deployed. If none is compatible, evicts one to make room. */
     private synchronized Optional<E> warm(List<ModelFiles> others, ModelFiles files) {
         Optional<Warm<E>> fitting = idle.stream()
                 .filter(warm -> warm.others().equals(others))

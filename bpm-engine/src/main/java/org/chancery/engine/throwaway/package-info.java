@@ -1,2 +1,2 @@
-/** The real engine behind the real gate, with database, ledger, keys and clock of its own in memory (ADR 0043). */
+/** Sandboxes: the real engine and commit gate, with their own in-memory database, ledger, keys and clock (ADR 0043). */
 package org.chancery.engine.throwaway;

@@ -27,7 +27,10 @@ import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same people do the same under each changed model, in the real engine: what differs is what the backtest foretold. */
+/**
+ * Reruns the same scripts in the real engine under each changed model, and checks that the differences match the
+ * backtest's prediction.
+ */
 class AgainstTheEnginePropertyTest {
 
     private static final int DRAWN = Integer.getInteger("chancery.cases", 3);
@@ -41,7 +44,7 @@ class AgainstTheEnginePropertyTest {
                 .forEach(id -> KINDS.put(id, Kind.STEP));
     }
 
-    /** @param decidesAll whether no case comes to anything that it never had */
+    /** @param decidesAll true if no case reaches a step that it did not originally pass */
     private record Variant(ModelFiles files, boolean decidesAll) {}
 
     private static Map<String, Variant> variants() {
@@ -79,7 +82,7 @@ class AgainstTheEnginePropertyTest {
     void whatABacktestForetellsIsWhatTheEngineDoes(@TempDir Path folder) {
         long seed = TestSeed.get();
         Random random = new Random(seed);
-        // two that each change reaches, whatever is drawn
+        // two fixed cases, so that every change has an effect regardless of the seed
         Map<String, Integer> slowly =
                 Map.of("inspect", 2407, "pay", 71, "enter", 613, "await", 437, "countersign", 240);
         List<Script> scripts = new ArrayList<>(
@@ -112,7 +115,7 @@ class AgainstTheEnginePropertyTest {
             assertThat(real).as(about).isEmpty();
             return;
         }
-        // what the engine's tables, as they are read here, do not tell
+        // ignore elements that this test does not read from the engine's tables
         List<Difference> told = foretold.differences().stream()
                 .filter(difference -> !Set.of("toPay", "toEnter", "fork", "join")
                         .contains(difference.change().subject()))
@@ -145,7 +148,11 @@ class AgainstTheEnginePropertyTest {
         return differences;
     }
 
-    /** From the engine's own tables. @param filed dates are told as if it had been filed then */
+    /**
+     * Reads the outcome from the engine's tables.
+     *
+     * @param filed dates are shifted as if the case had been submitted at this time
+     */
     private static Map<Change, String> seen(SubsidyOffice office, String number, Instant filed) {
         Cases.Summary summary = office.engine.cases().view(AUDITOR, number).summary();
         var history = office.operaton().getHistoryService();

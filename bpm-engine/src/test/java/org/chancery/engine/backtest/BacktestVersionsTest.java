@@ -95,13 +95,13 @@ class BacktestVersionsTest {
         Deadlines deadlines = office.engine.workplace().deadlines();
         office.pass(Duration.ofHours(26));
         deadlines.pause(CLERK, number, Limits.Ground.HEARING);
-        office.pass(Duration.ofHours(48)); // over two closings
+        office.pass(Duration.ofHours(48)); // spans two closing times
         deadlines.resume(CLERK, number);
         deadlines.extend(new Actor("p-head", "amr", Set.of(Actor.Role.SUPERVISOR), Set.of("amr")), number);
         office.finish(number, usual);
         assertThat(office.backtest(own, filed).result().orElseThrow().summary()).isEqualTo(new Summary(1, 0, 0, 0, 0));
 
-        // the same days by the template, which lets nobody pause or extend
+        // the same limits, but from the template, which allows no pause or extension
         Run run = office.backtest(Subsidy.FILES, filed);
         Instant closing = filed.plus(Duration.ofHours(8));
         assertThat(office.backtests().cases(ANALYST, run.id()))

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Four past cases, and what is computed by hand of them. No test adds a case or deploys a model. */
+/** Backtests four past cases against hand-computed results. No test adds a case or deploys a model. */
 class BacktestsTest {
 
     private static SubsidyOffice office;
@@ -216,7 +216,7 @@ class BacktestsTest {
         ModelFiles files = Subsidy.table("quiet", "unheard");
         Order order = new Order(Subsidy.KEY, files, Instant.EPOCH, 10, false);
         List<String> runs;
-        synchronized (office.ledger) { // no leaf is read meanwhile
+        synchronized (office.ledger) { // blocks leaf reads
             runs = List.of(backtests.start(ANALYST, order), backtests.start(ANALYST, order));
             refused("backtest.busy", () -> backtests.start(ANALYST, order));
             refused("backtest.of-another", () -> backtests.cancel(AUDITOR, runs.getFirst()));

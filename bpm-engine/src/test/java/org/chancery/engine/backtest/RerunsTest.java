@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Any decision, evaluated again from what its record names. */
+/** Tests re-evaluation of a decision from its record. */
 class RerunsTest {
 
     private static SubsidyOffice office;
@@ -55,7 +55,7 @@ class RerunsTest {
         return office.engine.cases().rerun(actor, number, leaf(number)).getFirst();
     }
 
-    /** Under a version of its own, whose table asks for the income: no public fact. */
+    /** Deploys a new version whose table reads the non-public income, and submits a case. */
     private static String byIncome(String remark) {
         office.deploy(Subsidy.table(">amount<", ">income<", "name=\"d\"", "name=\"" + remark + "\""));
         return office.file(Script.of(500, "good", 1));
@@ -129,7 +129,7 @@ class RerunsTest {
         assertThat(rerun.outputs()).contains(new Output("lane", State.PUBLIC, "slow", "fast"));
     }
 
-    /** From a ledger in which the case's record, and what it withholds, were rewritten. */
+    /** Re-evaluates against a ledger in which the case's record and its withheld values were rewritten. */
     private static Rerun forged(String number, UnaryOperator<String> forger) {
         UnaryOperator<byte[]> bytes =
                 text -> forger.apply(new String(text, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8);

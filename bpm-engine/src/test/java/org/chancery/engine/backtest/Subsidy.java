@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
-/** A small service with one of most things that a backtest interprets. */
+/** A small service that uses most of the constructs a backtest supports. */
 final class Subsidy {
 
     static final String KEY = "subsidy";
@@ -116,7 +116,7 @@ final class Subsidy {
         return "{\"type\":\"%s\",\"key\":\"%s\",\"properties\":{\"privacy\":\"public\"}}".formatted(type, key);
     }
 
-    /** @param replacements a text that must be there, what takes its place, a text, … */
+    /** @param replacements pairs of a text that must be present and its replacement */
     static ModelFiles with(ModelFiles files, String file, String... replacements) {
         String text = files.texts().get(file);
         for (int i = 0; i < replacements.length; i += 2) {
@@ -134,7 +134,7 @@ final class Subsidy {
         return with(FILES, "lane.dmn", replacements);
     }
 
-    /** With one more step for a person before the payment. */
+    /** Adds a user task before the payment. */
     static ModelFiles countersigned(String form, String target) {
         return process(
                 "<sequenceFlow id=\"f9\" sourceRef=\"passed\" targetRef=\"fork\"/>", """

@@ -47,7 +47,7 @@ import org.chancery.ledger.Leaf;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** The real engine, on a clock that jumps from one act to the next, and people who do what a script says. */
+/** A real engine with scripted users and a clock that jumps from one action to the next. */
 final class SubsidyOffice implements AutoCloseable {
 
     static final Actor APPLICANT = new Actor("p-applicant", "public", Set.of(Role.APPLICANT), Set.of());
@@ -55,7 +55,7 @@ final class SubsidyOffice implements AutoCloseable {
     static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Role.ANALYST), Set.of());
     static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
 
-    /** Unlike those of the template, they may be paused and extended. */
+    /** Unlike the template's limits, these can be paused and extended. */
     private static final Limits OWN_LIMITS = new Limits(
             "amr",
             Limits.Days.working(2),
@@ -64,7 +64,7 @@ final class SubsidyOffice implements AutoCloseable {
             1,
             Map.of(Limits.Ground.HEARING, Limits.Days.working(9)));
 
-    /** @param minutes by element, how long whoever answers there takes */
+    /** @param minutes the response time of each element */
     record Script(int amount, int income, String finding, boolean bounces, Map<String, Integer> minutes) {
 
         static Script of(int amount, String finding, int inspectionHours) {
@@ -76,7 +76,7 @@ final class SubsidyOffice implements AutoCloseable {
                     Map.of("inspect", 60 * inspectionHours, "pay", 120, "enter", 180, "await", 60));
         }
 
-        /** No two things happen in the same minute: which comes first then, the engine does not say. */
+        /** Creates a random script. No two events share a minute, since their order would be undefined. */
         static Script drawn(Random random) {
             return new Script(
                     random.nextInt(4_000),
@@ -112,7 +112,7 @@ final class SubsidyOffice implements AutoCloseable {
                 new KeysInMemory());
     }
 
-    /** As the node itself does: who may put a model in force is not what is tried here. */
+    /** Deploys directly, as the node does; deployment permissions are not under test. */
     void deploy(ModelFiles files) {
         now = now.plusSeconds(1);
         var deployment = operaton().getRepositoryService().createDeployment().name(Subsidy.KEY);
@@ -155,7 +155,7 @@ final class SubsidyOffice implements AutoCloseable {
         now = now.plus(time);
     }
 
-    /** Files at nine the next morning. */
+    /** Submits an application at 09:00 the next day. */
     String file(Script script) {
         now = now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(33));
         return engine.cases()
@@ -181,7 +181,7 @@ final class SubsidyOffice implements AutoCloseable {
                 .getId();
     }
 
-    /** What waits already is counted from now. */
+    /** Runs the case to its end. Steps that are already waiting are timed from now. */
     void finish(String number, Script script) {
         String instance = instance(number);
         Map<String, Instant> since = new HashMap<>();
@@ -240,7 +240,7 @@ final class SubsidyOffice implements AutoCloseable {
         return engine.workbench().backtests();
     }
 
-    /** Of the cases filed since then, open ones too, to its end. */
+    /** Backtests the cases submitted since the given time, including open ones, and waits for the result. */
     Backtests.Run backtest(ModelFiles files, Instant since) {
         Backtests.Run run =
                 over(backtests().start(ANALYST, new Backtests.Order(Subsidy.KEY, files, since, 1_000, true)));
@@ -279,7 +279,7 @@ final class SubsidyOffice implements AutoCloseable {
         }
     }
 
-    /** Every day is a working day, and ends at five. */
+    /** A calendar in which every day is a working day that ends at 17:00. */
     private static final class EveryDay implements Counting {
         @Override
         public ZoneId zone() {

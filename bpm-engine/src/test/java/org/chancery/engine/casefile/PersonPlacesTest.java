@@ -16,7 +16,7 @@ import org.chancery.engine.casefile.FieldTable.Opened;
 import org.chancery.engine.form.FormSchema;
 import org.junit.jupiter.api.Test;
 
-/** A list of persons that is entered again: nobody gets another's key, and whoever is recognised keeps theirs. */
+/** Tests resubmitted person lists: a matched person keeps their key, and no key passes to another person. */
 class PersonPlacesTest {
 
     private static final String FORM = """
@@ -40,7 +40,7 @@ class PersonPlacesTest {
         return PersonPlaces.of(FormSchema.parse(FORM).fields().getFirst(), read, kept);
     }
 
-    /** By place: an entry, an empty text for one that was removed, null for one that was erased. */
+    /** Builds the stored entries by position; an empty string means removed and null means erased. */
     private static SortedMap<Integer, Opened> kept(String... entries) {
         SortedMap<Integer, Opened> kept = new TreeMap<>();
         Stream.of(entries)

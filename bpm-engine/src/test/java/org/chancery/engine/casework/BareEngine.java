@@ -33,7 +33,7 @@ import org.operaton.bpm.engine.ProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.operaton.bpm.engine.impl.persistence.StrongUuidGenerator;
 
-/** All of casework over a plain Operaton in memory, without the gate below it. */
+/** All case services on a plain in-memory Operaton engine, without the commit gate. */
 public final class BareEngine implements AutoCloseable {
 
     public static final Actor FOUNDER = person("p-founder", "public", Role.APPLICANT);
@@ -110,12 +110,12 @@ public final class BareEngine implements AutoCloseable {
         return faces.desks().erasures();
     }
 
-    /** Files the usual application of the small service as the founder. */
+    /** Submits the default licence application as the founder. */
     String file(String key) {
         return cases().start(FOUNDER, "licence", Licence.application(), key);
     }
 
-    /** The id of this person's task in the case. */
+    /** Returns the id of the actor's task in the case. */
     String task(Actor actor, String number) {
         return tasks().inbox(actor).stream()
                 .filter(task -> task.caseNumber().equals(number))

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** No file that anybody deploys takes a page away from everybody. */
+/** Tests that a malformed deployment file cannot break pages for all users. */
 @EachDatabase
 class BrokenDeploymentTest {
 
@@ -64,7 +64,7 @@ class BrokenDeploymentTest {
         assertThat(bench.models().services()).isNotEmpty();
     }
 
-    /** A node that deployed it before it was checked, or whose database was changed, shows ids instead of texts. */
+    /** An unreadable message bundle (deployed before validation, or altered in the database) falls back to ids. */
     @Test
     void unreadableTextsThatAreThereAreNoTexts() throws Exception {
         try (Connection connection = bench.connection();

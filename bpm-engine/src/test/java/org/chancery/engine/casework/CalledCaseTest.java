@@ -11,7 +11,7 @@ import org.chancery.engine.model.DeploymentGuard;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.persistence.deploy.cache.DeploymentCache;
 
-/** Work in a called process belongs to the case of its caller, whatever business key a model hands on. */
+/** Tests that a called process belongs to its caller's case, whatever business key the model passes. */
 @EachDatabase
 class CalledCaseTest {
 

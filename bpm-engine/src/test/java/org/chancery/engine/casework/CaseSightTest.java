@@ -17,7 +17,7 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException.NotFound;
 import org.junit.jupiter.api.Test;
 
-/** Which of the fields that are not personal a person is shown of a case: no more than their part in it needs. */
+/** Tests that users see only the non-personal fields that their role in the case requires. */
 @EachDatabase
 class CaseSightTest {
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Applications: filed once, checked field by field, kept so that each person sees what is theirs. */
+/** Tests idempotent submission, field validation and per-user visibility of applications. */
 @EachDatabase
 class CasesTest {
 
@@ -95,7 +95,7 @@ class CasesTest {
     }
 
     @Test
-    @Tag(EachDatabase.H2_ONLY) // it reads what H2 writes as a script
+    @Tag(EachDatabase.H2_ONLY) // reads the output of H2's SCRIPT command
     void personalDataStandInNoRowInClear() throws Exception {
         String number = bench.file("clear");
         bench.tasks().complete(AMR_LI, bench.task(AMR_LI, number), Map.of("verdict", "supplement", "reason", "绝密理由"));
@@ -248,7 +248,7 @@ class CasesTest {
         return HexFormat.of().formatHex(text.getBytes(UTF_8));
     }
 
-    /** As H2's SCRIPT writes characters beyond ASCII. */
+    /** Escapes non-ASCII characters as H2's SCRIPT does. */
     private static String escaped(String text) {
         StringBuilder out = new StringBuilder();
         text.chars().forEach(c -> out.append('\\').append(String.format("%04x", c)));

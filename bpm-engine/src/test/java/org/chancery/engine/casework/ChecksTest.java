@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The checks say what a deployment would say, and deploy nothing. */
+/** Tests that model checks report the same findings as a deployment, without deploying. */
 class ChecksTest {
 
     private static final ModelFiles SOUND = ModelFiles.of(Map.of(
@@ -65,7 +65,7 @@ class ChecksTest {
                         ModelRefused.class, refused -> assertThat(errors).containsAll(refused.findings()));
     }
 
-    /** Else the checks would pass files that cannot be put in force. */
+    /** Otherwise the checks would accept files that cannot be deployed. */
     @Test
     void soIsWhatTheEngineFindsOnlyWhileItDeploys() {
         String begun = """

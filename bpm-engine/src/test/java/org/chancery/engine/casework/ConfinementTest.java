@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.ProcessEngineException;
 import org.operaton.bpm.engine.variable.Variables;
 
-/** What runs inside the engine is confined at run time too, whatever a model says. */
+/** Tests that variables, expressions and scripts are also restricted at run time, regardless of the model. */
 class ConfinementTest {
 
     private static BareEngine bench;

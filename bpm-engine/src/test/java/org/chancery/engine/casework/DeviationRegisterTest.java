@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two deviations of one place, of which grounds were given before places had marks. */
+/** Tests two deviations at one location whose reasons were stored before locations had distinguishing marks. */
 class DeviationRegisterTest {
 
     private static final Place ONE = new Place(3, "Decide", "input-differs", "mark-1");

@@ -15,7 +15,7 @@ import org.chancery.engine.Erasures.State;
 import org.chancery.engine.casefile.ErasureTable;
 import org.junit.jupiter.api.Test;
 
-/** Screens list some erasures; whoever carries them out must know all. */
+/** Tests that erasure lists are capped for screens but complete for the executor. */
 @EachDatabase
 class ErasureListsTest {
 

@@ -11,7 +11,7 @@ import org.chancery.engine.Work;
 import org.chancery.engine.casefile.FieldTable;
 import org.junit.jupiter.api.Test;
 
-/** What a work finds out about a person goes with that person, as what they entered does (I6). */
+/** Tests that personal data derived by a service task is erased with its subject, like submitted data (I6). */
 @EachDatabase
 class FoundFactsTest {
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Cases.Status;
 
-/** A small service for tests: apply, the registrar decides, maybe the applicant supplements, then two departments. */
+/** A small test service with two departments: application, registrar's decision, optional supplement, tax. */
 final class Licence {
 
     static final String BPMN = """

@@ -6,7 +6,7 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.FieldCheck;
 import org.chancery.engine.ServiceBundle;
 
-/** The small service for tests in other packages. */
+/** Provides the licence test service to other packages. */
 public final class LicenceParts {
 
     private LicenceParts() {}
@@ -15,22 +15,22 @@ public final class LicenceParts {
         return bundle(Licence.BPMN);
     }
 
-    /** The same, but that its model calls no fact public. */
+    /** Returns a variant whose model declares no public facts. */
     public static ServiceBundle withoutPublicFacts() {
         return bundle(Licence.BPMN.replace("publicFacts", "note"));
     }
 
-    /** Nor does its registrar's form tell the other departments what was decided. */
+    /** Returns a variant without public facts that also hides the registrar's decision from other departments. */
     public static ServiceBundle withoutPublicFactsOrResults() {
         return bundle(Licence.BPMN.replace("publicFacts", "note"), Licence.REGISTER.replace("\"result\"", "\"note\""));
     }
 
-    /** The same, but that the citizen, each holder and what the registrar notes down are about persons of their own. */
+    /** Returns a variant with separate data subjects for the citizen, each holder and the registrar's notes. */
     public static ServiceBundle withPersons() {
         return withPersons(Licence.BPMN);
     }
 
-    /** The same, and its model says for how many days personal data are kept after the end. */
+    /** Returns the variant with separate data subjects and a retention period, in days after the case ends. */
     public static ServiceBundle withPersonsKept(int days) {
         return withPersons(Licence.BPMN.replace(
                 "</camunda:properties>",
@@ -86,7 +86,7 @@ public final class LicenceParts {
         return Licence.application();
     }
 
-    /** All of casework over a plain engine in memory, with this service in force. */
+    /** Starts an ungated in-memory engine with this service deployed. */
     public static BareEngine open() {
         return Licence.open();
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Models: who deploys them, and what is refused of them. */
+/** Tests deployment permissions and the rejection of unsafe models. */
 @EachDatabase
 class ModelsTest {
 
@@ -63,7 +63,7 @@ class ModelsTest {
         assertThat(bench.models().form(version.definitionId(), "a")).contains("\"a\"");
     }
 
-    /** What strangers get are the files that public records name: of definitions, not forms and texts. */
+    /** Anonymous clients get only the definitions that public records refer to, not forms or message bundles. */
     @Test
     void thePublicReadsDefinitionsByHash() throws Exception {
         Models.Version version = bench.models().versions().stream()
@@ -128,7 +128,7 @@ class ModelsTest {
                 .isEqualTo(before);
     }
 
-    /** The text rule names the definition, the look at what the parser made names the event. */
+    /** The XML rule reports the event definition; the check of the parsed model reports the event. */
     @Test
     void aShellBehindAMessageIsRefusedByBothLocks() {
         Map<String, byte[]> hostile = BareEngine.files(
@@ -149,7 +149,7 @@ class ModelsTest {
                                 .containsExactly(tuple("model.task-type", "m"), tuple("model.behaviour", "thrown")));
     }
 
-    /** The engine's parser would need a library that no node has; the model is refused, not the node broken. */
+    /** The parser would need a library that is not shipped. The model must be rejected without breaking the node. */
     @Test
     void aMailTaskIsRefusedByName() {
         Map<String, byte[]> hostile = BareEngine.files(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Persons of a case, each with a key of their own: one is erased and the others stay readable (I6). */
+/** Tests that each person in a case has their own key, so erasing one leaves the others readable (I6). */
 @EachDatabase
 class PersonsTest {
 
@@ -59,7 +59,7 @@ class PersonsTest {
         return where.cases().start(FOUNDER, "licence", form, key);
     }
 
-    /** By what a repeated filing is known again. */
+    /** Returns the digest used to detect a repeated submission. */
     private static String filedContent(BareEngine where, String number) throws Exception {
         try (Connection connection = where.connection();
                 PreparedStatement query =
@@ -76,7 +76,7 @@ class PersonsTest {
         bench.tasks().complete(actor, bench.task(actor, number), form);
     }
 
-    /** Whose key seals what. */
+    /** Maps each field to the subject whose key encrypts it. */
     private static Map<String, String> persons(String number) throws Exception {
         Map<String, String> persons = new TreeMap<>();
         try (Connection connection = bench.connection();
@@ -284,7 +284,10 @@ class PersonsTest {
         assertThat(bench.keys.changes()).isEqualTo(before);
     }
 
-    /** A client may choose '17' as its key: whoever knows it and the row could otherwise try values, also after an erasure. */
+    /**
+     * A client may use a guessable idempotency key such as '17'. Without subject keys in the digest, that key and the
+     * row would allow brute-forcing the values, even after erasure.
+     */
     @Test
     void whatWasFiledIsKnownAgainByItsPersonsKeysAlone() throws Exception {
         String number = file("17");

@@ -11,8 +11,8 @@ import org.chancery.engine.Tasks;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two deployments cannot be held against each other when they come, since each may change later: a process that another
- * one calls may take in as public what the caller's form sealed.
+ * Tests a called process that declares a field public although the caller's form encrypts it. This cannot be validated
+ * at deployment, because either deployment may change later.
  */
 @EachDatabase
 class SealedElsewhereTest {

@@ -14,7 +14,7 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.Tasks;
 import org.junit.jupiter.api.Test;
 
-/** Departments that decide side by side do not get into each other's way. */
+/** Tests that departments can complete parallel tasks concurrently without conflicts. */
 @EachDatabase
 class SideBySideTest {
 

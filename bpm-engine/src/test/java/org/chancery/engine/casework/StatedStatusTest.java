@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 
-/** Of which cases a record states the status: who asks for the latest one of a case is shown no other's. */
+/** Tests which case a recorded status belongs to, so that a query never returns another case's status. */
 class StatedStatusTest {
 
     @Test

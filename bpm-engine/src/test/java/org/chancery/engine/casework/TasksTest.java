@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tasks: who may take, hold and complete them, by every way in. */
+/** Tests permissions to claim, hold and complete tasks, through every entry point. */
 @EachDatabase
 class TasksTest {
 

@@ -26,7 +26,7 @@ import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** Work that fails: what it says of it may quote a citizen, so nothing of that text is kept or told. */
+/** Tests that a failed handler's message is neither stored nor returned, as it may contain personal data. */
 @EachDatabase
 class WorkFailureTest {
 

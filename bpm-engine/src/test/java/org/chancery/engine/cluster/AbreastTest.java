@@ -41,7 +41,7 @@ class AbreastTest {
         assertThat(awaited).containsExactly(7L);
     }
 
-    /** Until its gate is open it may not know of all that the one before it answered. */
+    /** Until its gate opens, a new leader may not have everything that its predecessor acknowledged. */
     @Test
     void aNewLeaderIsAskedAgainUntilItsGateIsOpen() {
         AtomicInteger asked = new AtomicInteger();
@@ -53,13 +53,13 @@ class AbreastTest {
 
     @Test
     void nobodyWaitsLongerThanTheyAreWillingTo() {
-        assertThat(standby().await(Duration.ofMillis(120))).isFalse(); // the leader is dead
+        assertThat(standby().await(Duration.ofMillis(120))).isFalse(); // the leader is down
         leader = Optional.empty();
         assertThat(standby().await(Duration.ofMillis(120))).isFalse();
         assertThat(awaited).isEmpty();
     }
 
-    /** It was paused or cut off, and has not noticed yet that another one leads. */
+    /** The leader was paused or partitioned and has not yet noticed that it was replaced. */
     @Test
     void aLeaderThatNoMajorityConfirmsIsBelievedByNobody() {
         TrialLine deposed = new TrialLine("voter-1", answerers) {

@@ -37,12 +37,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of an act when answers are lost, leaders die and messages come late. */
+/** Tests command forwarding with lost responses, leader failures and delayed messages. */
 class ErrandsTest {
 
     private static final Actor CLERK = new Actor("p-1", "amr", Set.of(Actor.Role.CLERK), Set.of("amr"));
 
-    /** In which the ledger begins. */
+    /** The ledger's initial term. */
     private static final long TERM = 1;
 
     private static final Act CLAIM = new Act.Claim(CLERK, "t-1");
@@ -52,7 +52,7 @@ class ErrandsTest {
     private boolean open = true;
     private Supplier<RuntimeException> failure = () -> null;
 
-    /** An engine whose claims leave a record, as the gate's do. */
+    /** A fake task service whose claims append a record, as the commit gate would. */
     private final Tasks tasks = (Tasks) Proxy.newProxyInstance(
             getClass().getClassLoader(), new Class<?>[] {Tasks.class}, (proxy, method, args) -> {
                 claimed.add((String) args[1]);
@@ -72,7 +72,7 @@ class ErrandsTest {
         return new Desks(null, null, tasks, null, null, null, null, null, null, null, null, null, Optional.empty());
     }
 
-    /** A member that stands by; each question is answered by the next of these. */
+    /** A standby member. Each request uses the next queued connection. */
     private final class Standby extends TrialLine {
         private final Deque<UnaryOperator<byte[]>> connections = new ArrayDeque<>();
         private Duration patience = Duration.ZERO;
@@ -90,7 +90,7 @@ class ErrandsTest {
         }
     }
 
-    /** As every leader does before it acts. */
+    /** Appends a barrier, as every leader does before executing commands. */
     @BeforeEach
     void open() {
         ledger.append(new Entry(UUID.randomUUID(), "{}".getBytes(StandardCharsets.UTF_8), new byte[0]), TERM);
@@ -111,7 +111,7 @@ class ErrandsTest {
         }
     }
 
-    /** Whoever filed a case there would be told that there is none, and file it again. */
+    /** Otherwise a user would not find the case they submitted on this node, and would submit it again. */
     @Test
     void aNodeWhoseReplayHasStoppedSendsNothing() {
         Standby members = new Standby();
@@ -170,7 +170,7 @@ class ErrandsTest {
         assertThat(claimed).containsExactly("t-1");
     }
 
-    /** A leader that is stopped or cut off breaks no connection. */
+    /** A paused or partitioned leader does not close its connections. */
     @Test
     void silenceLeavesTimeToAskTheNextLeader() {
         Standby members = new Standby();
@@ -179,7 +179,7 @@ class ErrandsTest {
         assertThat(members.patience.multipliedBy(3)).isLessThan(Errands.PATIENCE);
     }
 
-    /** Whoever sent it asked the next leader meanwhile, and may have been refused there. */
+    /** The sender has since retried on the next leader, which may have rejected the command. */
     @Test
     void anActThatWasOnItsWaySinceAnEarlierTermIsNotDone() {
         byte[] late = Wire.write(new Wire.Errand(UUID.randomUUID(), CLAIM), TERM - 1);
@@ -187,7 +187,7 @@ class ErrandsTest {
         assertThat(claimed).isEmpty();
     }
 
-    /** Two transactions under one record would leave the database with what the ledger has not. */
+    /** Two transactions for one record would leave changes in the database that are not in the ledger. */
     @Test
     void aMessageThatComesLateChangesNothing() {
         byte[] errand = Wire.write(new Wire.Errand(UUID.randomUUID(), CLAIM), TERM);
@@ -197,7 +197,7 @@ class ErrandsTest {
         assertThat(ledger.head().size()).isEqualTo(2);
     }
 
-    /** While it settles what happened before, a new leader knows nothing for certain. */
+    /** A new leader's state is unreliable until it has resolved earlier outcomes. */
     @Test
     void aLeaderWhoseGateIsClosedDoesNothing() {
         open = false;
@@ -206,7 +206,7 @@ class ErrandsTest {
         assertThat(claimed).isEmpty();
     }
 
-    /** Of a node that stops in the middle nobody knows what it did. */
+    /** If a node stops during a command, the outcome is unknown. */
     @Test
     void aFailureOfANodeThatStopsIsNoAnswer() {
         failure = () -> {
@@ -221,7 +221,7 @@ class ErrandsTest {
         assertThat(claimed).containsExactly("t-1");
     }
 
-    /** Its gate stays open for a moment. Whoever heard 'failed' of an act that took place would do it again. */
+    /** The gate stays open briefly. Reporting failure for a committed command would make the caller repeat it. */
     @ParameterizedTest
     @ValueSource(strings = {"find", "append", "head"})
     void aLeaderWhoseVoterStopsLeavesTheAnswerToTheNext(String stopsAt) {
@@ -249,7 +249,7 @@ class ErrandsTest {
         assertThat(claimed).containsExactly("t-1");
     }
 
-    /** Its gate is open still, while the next leader may have given the task to somebody else, or freed it. */
+    /** Its gate is still open, but the next leader may have reassigned or released the task. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLeaderThatIsCutOffAnswersNothingFromItsOwnRows(boolean heldByAnother) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** From a request to its records and back, also where another node does the work; and never by way of the record itself. */
+/** Tests that the log links requests and records, also across nodes, and that records hold no trace id. */
 class TraceTest {
 
     private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -81,7 +81,7 @@ class TraceTest {
         return leaf.privatePart().length == 0 ? new byte[0] : ledger.cipher().open(leaf.id(), leaf.privatePart());
     }
 
-    /** The asked node answers on a thread of its own, as over the network. */
+    /** The receiving node responds on its own thread, as it would over the network. */
     @Test
     void theLeaderWorksForTheTraceOfWhoeverAskedTheStandby() {
         List<Optional<String>> seen = new ArrayList<>();

@@ -16,7 +16,7 @@ import org.operaton.bpm.engine.RuntimeService;
 import org.operaton.bpm.engine.migration.MigratingProcessInstanceValidationException;
 import org.operaton.bpm.engine.migration.MigrationPlan;
 
-/** A change is said to break running cases exactly when Operaton refuses to migrate one that stands somewhere. */
+/** Tests that a change is classed as breaking exactly when Operaton cannot migrate some running case. */
 class BreakingTest {
 
     private static final String USER = "<userTask id='user'/>";
@@ -97,7 +97,7 @@ class BreakingTest {
         assertThat(told.getFirst().startsWith("BREAKS")).as("%s", told).isEqualTo(!migrates(deploy(edited)));
     }
 
-    /** A case that stands at all places at once. */
+    /** Tries to migrate a case that has a token in every wait state. */
     private static boolean migrates(String target) {
         RuntimeService runtime = engine.getRuntimeService();
         var everywhere = runtime.createProcessInstanceById(first);

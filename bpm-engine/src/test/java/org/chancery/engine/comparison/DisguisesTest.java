@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Changes of meaning, as somebody would write them who wants them approved unseen. */
+/** Tests semantic changes that an attacker disguises to get them approved unnoticed. */
 class DisguisesTest {
 
     private static final String FORM = """

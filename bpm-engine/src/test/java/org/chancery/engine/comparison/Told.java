@@ -8,12 +8,12 @@ import java.util.Map;
 import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.ModelFiles;
 
-/** Changes as an English reader gets them, each after the first word of its severity. */
+/** Formats model changes in English, each prefixed with the first word of its severity. */
 final class Told {
 
     private Told() {}
 
-    /** @param edits a piece of the text, what takes its place, a piece, … */
+    /** @param edits pairs of a text fragment and its replacement */
     static List<String> of(String file, String text, String... edits) {
         return between(Map.of(file, text), Map.of(file, edited(text, edits)));
     }

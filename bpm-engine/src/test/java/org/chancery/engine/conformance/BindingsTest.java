@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which version of what an element asks for is meant by its binding. */
+/** Tests which version of a process or decision an element's binding resolves to. */
 class BindingsTest {
 
     private static Office office;
@@ -89,7 +89,7 @@ class BindingsTest {
         namedOnceLater(before, made, "model-superseded renewed");
     }
 
-    /** What began before the new version was there may be recorded soon after; no step's own time makes it longer. */
+    /** Work started before a deployment may be recorded shortly after it. Step timestamps cannot extend this period. */
     private static void namedOnceLater(List<Leaf> before, List<Leaf> made, String finding) throws IOException {
         Instant now = Instant.now();
         Forger soon = new Forger(made);
@@ -113,7 +113,9 @@ class BindingsTest {
                 .toList();
     }
 
-    /** Its time would keep the new table from ever being the newest; after nine entries the log itself tells better. */
+    /**
+     * A future date would keep the new table from becoming the latest. After nine entries, ledger time overrides it.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTableThatWasReplacedByOneDatedAheadIsNamed(boolean firstStepInTime) throws IOException {
@@ -152,7 +154,7 @@ class BindingsTest {
         }
     }
 
-    /** What is told of another decision of the file stands first and has an honest time. */
+    /** Moves the transition of the file's other decision to the front and gives it a correct timestamp. */
     private static void inTime(ArrayNode deployed, String dated, Instant now) {
         assertThat(deployed).hasSize(2);
         if (deployed.get(0).path("decision").asText().equals(dated)) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** When timers may fire, how often, and from when on they run, whatever a record says of its own time. */
+/** Tests when timers start, when they may fire and how often, regardless of a record's claimed time. */
 class ClocksTest {
 
     private static final Instant BEGIN = Instant.parse("2026-11-01T08:00:00Z");
@@ -90,7 +90,7 @@ class ClocksTest {
                 .map(due -> Duration.between(BEGIN, due));
     }
 
-    /** The engine skips what it slept through, and counts it. */
+    /** The engine skips missed repetitions but still counts them. */
     @Test
     void theNextTimeIsAfterTheLast() {
         assertThat(next("R/PT1H", 0, Duration.ZERO)).contains(Duration.ofHours(1));
@@ -128,8 +128,8 @@ class ClocksTest {
         for (int leaf = 0; leaf < 9; leaf++) {
             times.told(leaf, now.plusSeconds(leaf));
         }
-        times.told(9, BEGIN); // a lie
-        times.told(10, Instant.parse("2099-01-01T00:00:00Z")); // another
+        times.told(9, BEGIN); // backdated
+        times.told(10, Instant.parse("2099-01-01T00:00:00Z")); // postdated
         times.told(11, now.plusSeconds(11));
         assertThat(times.of(at(9, BEGIN, BEGIN)).begun()).isBetween(now.minus(Step.LONGEST), now);
         assertThat(times.of(at(11, now.plusSeconds(11), now.plusSeconds(11))).begun())

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A construct of BPMN: its model, what happens to it, and lies about that with what each must be found out as.
+ * A BPMN construct: its model, the actions to run, and forgeries with their expected findings.
  *
- * @param calls sketch of the process 'called', if there is one
- * @param lies change to findings, each 'code element'
+ * @param calls shorthand for the process 'called', if any
+ * @param lies maps each forgery to its expected findings, each as 'code element'
  */
 record Construct(
         String name,

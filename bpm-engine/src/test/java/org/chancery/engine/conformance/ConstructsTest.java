@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every construct of BPMN that may be deployed: what the real engine did is lawful, each lie about it is named. */
+/** Tests every deployable BPMN construct: real engine runs are conformant, and each forgery is reported. */
 class ConstructsTest {
 
     private static Office office;
@@ -68,7 +68,7 @@ class ConstructsTest {
         }
     }
 
-    /** The case whose records come last. */
+    /** Checks the log and returns the result for the last case. */
     static CaseJudgement judge(Office office, List<Leaf> before, List<byte[]> records, byte[]... forged) {
         return read(office, before, records, () -> Instant.MAX, forged).all().getLast();
     }

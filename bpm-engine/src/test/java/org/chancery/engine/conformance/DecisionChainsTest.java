@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one decision hands to the next, as the engine does it: within one evaluation, and only what a row answers. */
+/** Tests that decisions pass results on as in the engine: within one evaluation, and only from matched rules. */
 class DecisionChainsTest {
 
     private static Office office;
 
-    /** The fee rests on the risk, which rests on the base; its own table reads both. */
+    /** The fee requires the risk, which requires the base. The fee table reads both. */
     @BeforeAll
     static void open() throws Exception {
         office = new Office();
@@ -54,7 +54,7 @@ class DecisionChainsTest {
         office.close();
     }
 
-    /** A table of one row. */
+    /** Builds a decision table with one rule. */
     private static String decision(String id, String requires, String reads, String condition, int answer) {
         List<String> inputs = List.of(reads.split(", "));
         String requirement = requires.isEmpty()
@@ -80,7 +80,7 @@ class DecisionChainsTest {
         return names.stream().map(text).collect(Collectors.joining());
     }
 
-    /** With 7 both tables below answer, also the one that the fee does not name; with 1 neither does. */
+    /** With 7 both required tables match, including the indirectly required one; with 1 neither does. */
     @ParameterizedTest
     @ValueSource(ints = {7, 1})
     void whatNoRowAnswersKeepsItsValueOfBefore(int x) throws IOException {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Decisions are evaluated again: an honest one is lawful, a flipped one is named with what the table gives. */
+/** Tests that re-evaluation accepts a correct decision and reports a forged one with the expected result. */
 class DecisionLiesTest {
 
     private static final String MODEL = """
@@ -141,7 +141,7 @@ class DecisionLiesTest {
                 });
     }
 
-    /** A row that certainly does not apply is found out even if another input is withheld. */
+    /** A rule that cannot match is detected even if another input is withheld. */
     @Test
     void aWithheldInputIsNotJudgedUnlessTheLieShowsAnyhow() throws IOException {
         Map<String, Object> given = Map.of("x", 1, "y", false);

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A case that has ended and the log that tells of its erasure, entry by entry, before a judge. */
+/** Feeds an ended case and then its erasure records, one at a time, to a conformance checker. */
 abstract class ErasingCase {
 
     static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +35,7 @@ abstract class ErasingCase {
     List<Finding> found;
     Instant at;
 
-    /** A case that has ended, of a model that keeps its data for ten days. */
+    /** Runs a case to its end, on a model with a ten-day retention period. */
     @BeforeAll
     static void runOneCase() throws Exception {
         try (Office office = new Office()) {
@@ -103,7 +103,7 @@ abstract class ErasingCase {
         found.addAll(judge.read(records.size() - 1, record));
     }
 
-    /** A record of one step by this person, as the engine writes it, with changes. */
+    /** Appends a single-step record by this person in the engine's format, after applying the change. */
     void tell(String type, String person, Consumer<ObjectNode> change) {
         ObjectNode record = JSON.createObjectNode();
         record.put("v", 3)
@@ -151,7 +151,7 @@ abstract class ErasingCase {
         });
     }
 
-    /** A decision that stands in another case, as the applicant's other cases tell it. */
+    /** Appends a confirmation made in another case, as it is recorded in the applicant's other cases. */
     void elsewhere(Consumer<ObjectNode> change) {
         tell("erasure-confirmed", "", step -> {
             step.put("role", "DATA_OFFICER").put("confirmedBy", "officer-2");

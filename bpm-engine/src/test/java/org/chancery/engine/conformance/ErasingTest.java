@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A leader that lies about erasures: who decided, whose keys were destroyed, what was set aside. */
+/** Tests forged erasure records: the approvers, the destroyed keys and the overridden holds. */
 class ErasingTest extends ErasingCase {
     @Test
     void twoOfficersAndTheKeysThatWereRequestedAreLawful() {
         request(asItWas());
         confirm("officer-2", asItWas());
         erased(asItWas());
-        erased(asItWas()); // a voter that was away
+        erased(asItWas()); // a voter that was offline
         assertThat(found).isEmpty();
         assertThat(judge.of(caseName).orElseThrow().verdict()).isEqualTo(CaseJudgement.Verdict.LAWFUL);
     }
@@ -31,7 +31,7 @@ class ErasingTest extends ErasingCase {
         assertThat(found).isEmpty();
     }
 
-    /** In the applicant's other cases the decision is told without its request, of their own key alone. */
+    /** The applicant's other cases record the decision without its request, and only for the applicant's key. */
     @Test
     void aDecisionOfAnotherCaseReachesTheApplicantsKeyAlone() {
         elsewhere(asItWas());
@@ -49,7 +49,7 @@ class ErasingTest extends ErasingCase {
         found("erasure-same-person");
     }
 
-    /** What the first of two persons may not do. */
+    /** Covers the rules for the requester. */
     @ParameterizedTest
     @CsvSource({
         "role,        CLERK,     erasure-role",
@@ -81,7 +81,7 @@ class ErasingTest extends ErasingCase {
         found("erasure-own-case");
     }
 
-    /** What the second of two persons may not do. */
+    /** Covers the rules for the confirmer. */
     @ParameterizedTest
     @CsvSource({
         "officer-1, confirmedBy, officer-1,       erasure-same-person",
@@ -136,7 +136,7 @@ class ErasingTest extends ErasingCase {
         found("erasure-differs");
     }
 
-    /** The emptied places of a list go with whoever stands in it; they may be emptied until it is decided. */
+    /** Removed list entries are erased with any person in the list. They may change until the decision. */
     @Test
     void placesThatWereEmptiedMeanwhileGoWithIt() {
         request(asItWas());
@@ -181,7 +181,7 @@ class ErasingTest extends ErasingCase {
         found("erasure-other-keys");
     }
 
-    /** Nobody sees here that there is another case: what holds in this one holds. */
+    /** The checker cannot see the other case from here, so this case's holds apply. */
     @Test
     void aDecisionOfAnotherCaseIsAnOfficersAndSetsAsideWhatHoldsHere() {
         elsewhere(step -> step.put("role", "CLERK"));
@@ -195,7 +195,7 @@ class ErasingTest extends ErasingCase {
         found("erasure-held");
         found.clear();
         elsewhere(step -> step.put("erasure", "e4").putArray("despite").add("RETENTION"));
-        elsewhere(step -> step.put("erasure", "e5").putArray("despite").add("OPEN_CASE")); // ended since
+        elsewhere(step -> step.put("erasure", "e5").putArray("despite").add("OPEN_CASE")); // the case has since ended
         assertThat(found).isEmpty();
         stillOpen();
         elsewhere(asItWas());
@@ -236,7 +236,7 @@ class ErasingTest extends ErasingCase {
         assertThat(found).extracting(Finding::code).containsExactly("unreadable");
     }
 
-    /** A record of before this was told, or one that hides it: neither lawful nor a deviation. */
+    /** A record that predates these fields, or hides them, is neither conformant nor a deviation. */
     @Test
     void whatARecordDoesNotSayIsNotJudged() {
         request(step -> step.remove(Set.of("role", "person", "keys")));

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A leader that lies about the times of an erasure: a case that is open, one whose time of keeping is not over. */
+/** Tests forged erasure timing: the case is still open, or its retention period has not ended. */
 class ErasingTimesTest extends ErasingCase {
-    /** Whoever writes a record can write any time into its steps. */
+    /** The writer of a record can put any timestamp in its steps. */
     @ParameterizedTest
     @ValueSource(strings = {"9999-01-01T00:00:00Z", "+1000000000-12-31T23:59:59.999999999Z"})
     void noTimeIsOverBecauseAStepSaysThatItHappensLater(String later) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What was computed lately is not computed again, and never taken for the answer to another question. */
+/** Tests that cached results are reused only for the same expression and inputs. */
 class FeelTest {
 
     private final Feel feel = new Feel();
@@ -24,7 +24,7 @@ class FeelTest {
         return Facts.of(values, Set.of("x", "y", "open"));
     }
 
-    /** A model asks what it likes: no judge is kept busy for ever, or its memory filled, by one expression. */
+    /** Models are untrusted: no expression may hang the checker or exhaust its memory. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -62,7 +62,7 @@ class FeelTest {
         assertThat(feel.evaluate("1 /* \" */ + 1", facts(Map.of())).known()).isFalse();
     }
 
-    /** What one decision answers is given to the next one in its file, so nothing may grow on the way. */
+    /** Each decision's result feeds the next one in its file, so values must not grow without bound. */
     @ParameterizedTest
     @ValueSource(ints = {2, 90, 200, 500})
     void whatGrowsFromDecisionToDecisionIsNotJudged(int times) {
@@ -84,7 +84,7 @@ class FeelTest {
         assertThat(feel.evaluate(sum, facts(Map.of())).known()).isEqualTo(judged);
     }
 
-    /** @return how many decisions after one another were computed */
+    /** @return the number of consecutive decisions that were evaluated */
     private int grown(String text, Object first) {
         Truth last = Truth.of(first);
         int decisions = 0;
@@ -144,7 +144,7 @@ class FeelTest {
         assertThat(feel.evaluate("secret = 1", facts(told)).yes()).isTrue();
     }
 
-    /** A judge that answered would contradict itself when it follows the case again. */
+    /** Otherwise the checker would contradict itself when it replays the case. */
     @Test
     void whatAnswersOtherwiseEachTimeIsNotJudged() {
         assertThat(feel.evaluate("today() > date(\"2026-01-01\")", facts(Map.of()))

@@ -20,7 +20,7 @@ import org.chancery.ledger.Wording.Term;
 import org.chancery.ledger.Wording.Text;
 import org.junit.jupiter.api.Test;
 
-/** Everything the judge can find has plain words in both languages, with the same places for details. */
+/** Tests that every finding has a message in both languages, with the same placeholders. */
 class FindingWordsTest {
 
     private static final Path SOURCES = Path.of("src/main/java/org/chancery/engine/conformance");
@@ -53,7 +53,7 @@ class FindingWordsTest {
                         .isEqualTo(places(english.getProperty(key))));
     }
 
-    /** Each word of the bundle is a code in the sources, and no code that the tests above meet lacks words. */
+    /** Every bundle key is a code in the sources, and every finding title has a matching message. */
     @Test
     void everyCodeIsUsed() throws IOException {
         StringBuilder sources = new StringBuilder();
@@ -87,7 +87,7 @@ class FindingWordsTest {
                 .isEqualTo("办件从decided走了f-grant，而事实指向f-refuse。");
     }
 
-    /** What was signed before this version is said in the same words by it. */
+    /** Text signed by earlier versions must be reproduced exactly. */
     @Test
     void whatIsSignedHasIdsAsTheyAre() {
         Finding finding = new Finding(
@@ -122,7 +122,7 @@ class FindingWordsTest {
                         new Text("."));
     }
 
-    /** Who recorded what: the terms have kinds, the signed line is as it was before these were known. */
+    /** Terms are typed, but the signed line is the same as before the types were introduced. */
     @Test
     void recordingsNameOfficersAndWhatTheyRecorded() {
         Finding finding = new Finding(
@@ -158,7 +158,7 @@ class FindingWordsTest {
         assertThat(chinese.of("what.skipped", "", Map.of())).as("no finding").isEmpty();
     }
 
-    /** A value that looks like a place of the sentence is a value all the same. */
+    /** A value that looks like a placeholder is not expanded. */
     @Test
     void noValueIsReadAsPartOfTheSentence() {
         Finding finding = new Finding(

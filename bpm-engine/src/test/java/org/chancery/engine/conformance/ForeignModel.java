@@ -25,8 +25,8 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 /**
- * A model that others wrote, made to speak our dialect and no more: extensions stand in the camunda namespace, flows have
- * ids, what conditions ask is a public fact, and history is kept for a day. Which elements there are, and how they hang together, stays theirs.
+ * A third-party model with minimal adaptations: extensions use the camunda namespace, flows have ids, condition
+ * variables are public facts, and history is kept for one day. Its elements and their connections are unchanged.
  */
 final class ForeignModel {
 
@@ -34,7 +34,7 @@ final class ForeignModel {
     private static final String CAMUNDA = "http://camunda.org/schema/1.0/bpmn";
     private static final List<String> CONDITIONS =
             List.of("conditionExpression", "condition", "loopCardinality", "completionCondition");
-    /** Whoever applied is never public; the engine's own names are no variables. */
+    /** The applicant is never public, and the engine's built-in names are not variables. */
     private static final Set<String> NO_FACTS = Set.of(
             "applicant",
             "caseNumber",
@@ -70,7 +70,7 @@ final class ForeignModel {
 
     private final Document document;
 
-    /** @throws Exception if it is no XML, or declares a document type */
+    /** @throws Exception if the text is not XML or declares a document type */
     ForeignModel(byte[] text) throws Exception {
         DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
         factory.setNamespaceAware(true);
@@ -108,7 +108,7 @@ final class ForeignModel {
         properties.appendChild(property);
     }
 
-    /** The child, made if there is none: documentation comes first, then extension elements. */
+    /** Returns the child, creating it if missing. Extension elements must follow the documentation. */
     private Element child(Element of, String namespace, String name) {
         NodeList children = of.getChildNodes();
         org.w3c.dom.Node before = of.getFirstChild();
@@ -128,7 +128,7 @@ final class ForeignModel {
         return made;
     }
 
-    /** Names of the variables that conditions ask. */
+    /** Returns the names of the variables that conditions read. */
     private Set<String> asked() {
         Set<String> names = new LinkedHashSet<>();
         CONDITIONS.stream().flatMap(this::all).forEach(at -> names.addAll(names(at.getTextContent())));
@@ -175,7 +175,7 @@ final class ForeignModel {
         return codes;
     }
 
-    /** Values for every variable that an expression names, of the kinds it is compared with. */
+    /** Returns a random value for each variable in an expression, of the type it is compared with. */
     Map<String, Object> values(Random random) {
         Map<String, List<Object>> choices = new LinkedHashMap<>();
         asked().forEach(name -> choices.put(name, new ArrayList<>()));

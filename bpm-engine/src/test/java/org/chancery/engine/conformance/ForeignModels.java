@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The BPMN and DMN files below a folder, and which of them holds a process or decision that another one names. */
+/** Indexes the BPMN and DMN files under a directory by process and decision id. */
 final class ForeignModels {
 
     private static final Pattern PROCESS = Pattern.compile("<(?:\\w+:)?process\\s[^>]*?\\bid\\s*=\\s*[\"']([^\"']+)");
@@ -68,7 +68,7 @@ final class ForeignModels {
         return nearest(decisions.getOrDefault(id, List.of()), asking);
     }
 
-    /** Many files hold a process of the same id: the one that shares most of its path with whoever asks is meant. */
+    /** Picks the file that shares the longest path prefix with the caller, since many files use the same id. */
     private static Optional<Path> nearest(List<Path> candidates, Path asking) {
         return candidates.stream()
                 .filter(file -> !file.equals(asking))

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code ./chancery bench conformance FOLDER}: every BPMN file below a folder, as far as our rules let it run, walked at
- * random on the real engine and judged. Without a folder, it runs a sample of the default {@link ThirdPartyModels}.
+ * {@code ./chancery bench conformance FOLDER}: runs random walks on the real engine for every deployable BPMN file
+ * under a directory, and checks their conformance. Without a directory, it runs a sample of the default
+ * {@link ThirdPartyModels}.
  */
 @Tag(Suite.INTEROP)
 class ForeignModelsIT {
@@ -35,7 +36,7 @@ class ForeignModelsIT {
         try (Wanderer wanderer = new Wanderer()) {
             for (int i = 0; i < models.files().size(); i += step) {
                 Path file = models.files().get(i);
-                // every file has dice of its own, so that one that changes moves no other
+                // each file has its own generator, so that changing one file does not affect the others
                 Random random = new Random(seed ^ models.name(file).hashCode());
                 new ForeignRun(models, wanderer, tally).run(file, WALKS, random);
             }
@@ -47,7 +48,7 @@ class ForeignModelsIT {
         assertThat(tally.disagreements).isEmpty();
         assertThat(tally.ended).isPositive();
         if (ThirdPartyModels.isDefault()) {
-            // Refusing most models, or judging few cases, would also give no disagreements.
+            // Rejecting most models, or checking few cases, would also give no disagreements.
             assertThat(tally.ended).as("walks that reached the end").isGreaterThanOrEqualTo(MIN_WALKS);
             assertThat(tally.lawful).as("cases judged lawful").isGreaterThanOrEqualTo(MIN_WALKS);
         }

@@ -14,12 +14,12 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.model.ModelCheck;
 import org.operaton.bpm.engine.ProcessEngineException;
 
-/** One file of others: checked by our rules, deployed with what it calls, and walked. */
+/** Validates one third-party file, deploys it with its dependencies and runs random walks on it. */
 final class ForeignRun {
 
     /**
-     * What our rules ask of a service and no engine does: whose a task is, its form, and where a decision's answer goes.
-     * These decide nothing about which way a case may take.
+     * Rules that only our services need: task assignment, forms and decision result mapping. They do not affect which
+     * path a case may take.
      */
     private static final Set<String> OF_SERVICES = Set.of(
             "model.no-group",
@@ -75,7 +75,7 @@ final class ForeignRun {
         }
     }
 
-    /** What it calls goes first. */
+    /** Deploys the called processes first. */
     private List<String> deploy(Path file, ForeignModel model, int depth) throws Exception {
         for (String called : model.called()) {
             Optional<Path> holder = models.process(called, file);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.chancery.ledger.Leaf;
 
-/** A leader that lies: changes the records of a case before anybody sees them. */
+/** Simulates a malicious leader by altering a case's records before they are checked. */
 final class Forger {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -32,7 +32,7 @@ final class Forger {
         return records;
     }
 
-    /** The public parts as they now are. */
+    /** Serialises the public parts in their current state. */
     List<byte[]> written() throws IOException {
         List<byte[]> written = new ArrayList<>();
         for (ObjectNode record : records) {
@@ -41,7 +41,7 @@ final class Forger {
         return written;
     }
 
-    /** What is told of decisions. */
+    /** Returns the recorded decision evaluations. */
     List<ObjectNode> decisions() {
         return all().stream()
                 .filter(at -> at.has("decision"))
@@ -49,13 +49,13 @@ final class Forger {
                 .toList();
     }
 
-    /** As if it had been made at another time. */
+    /** Sets the record's time and removes the timestamps of its transitions. */
     static void at(ObjectNode record, Instant time) {
         record.put("time", time.toString());
         record.get("transitions").forEach(at -> ((ObjectNode) at).remove("at"));
     }
 
-    /** A record of no case that says it was made at this time. */
+    /** Returns a record that belongs to no case and has the given timestamp. */
     static byte[] atTime(byte[] record, Instant time) throws IOException {
         ObjectNode other = (ObjectNode) JSON.readTree(record);
         other.put("time", time.toString()).put("case", "");
@@ -110,7 +110,7 @@ final class Forger {
         }
     }
 
-    /** One instance of several: its own visit alone, found by its tag. */
+    /** Drops one of several activity instances, identified by its tag. */
     private void forget(String[] words) {
         if (words.length == 3) {
             remove(at -> is(at, "type", words[1]) && is(at, "element", words[2]), 1);
@@ -125,7 +125,7 @@ final class Forger {
         remove(at -> is(at, "instance", tag), 0);
     }
 
-    /** The second visit to an element is said to have been inside the same thing as the first. */
+    /** Gives the element's second activity instance the same scope as the first. */
     private void exchange(String element) {
         List<ObjectNode> begun = all().stream()
                 .filter(at -> is(at, "type", "started") && is(at, "element", element))

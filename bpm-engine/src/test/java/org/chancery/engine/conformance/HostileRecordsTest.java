@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Records that only a liar writes: none may be read in two ways, fill the memory, or speak for another case. */
+/** Tests that malicious records cannot be ambiguous, exhaust memory or affect another case. */
 class HostileRecordsTest {
 
     private static final String RECORD =
@@ -52,7 +52,7 @@ class HostileRecordsTest {
                 .satisfies(finding -> assertThat(finding.caseName()).isEqualTo("c1"));
     }
 
-    /** Signed, they would be names of other cases. */
+    /** When signed, these names would collide with those of other cases. */
     @ParameterizedTest
     @ValueSource(strings = {"a\\ud800b", "a b", "a\\u0001b", "a\\u2028b"})
     void aNameThatIsSignedAsAnotherIsNone(String name) {

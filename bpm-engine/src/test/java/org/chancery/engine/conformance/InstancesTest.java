@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 
-/** How many instances there are is the model's to say, not the record's. */
+/** Tests that the number of instances is determined by the model, not by the record. */
 class InstancesTest {
 
     private static final Instant NOW = Instant.parse("2026-11-24T01:00:00Z");
@@ -30,7 +30,7 @@ class InstancesTest {
             Optional.empty(),
             Map.of());
 
-    /** One instance, after which the record says that all are done. */
+    /** Checks a run in which the record claims that all instances are done after the first. */
     private static List<Finding> found(String loop, Map<String, Object> facts) {
         String text = Sketch.of("p", "n", """
                 start s
@@ -53,7 +53,7 @@ class InstancesTest {
         Findings findings = new Findings("c1");
         Instances instances = new Instances(new RecordNotes(), new Feel(), findings);
         instances.begins(STEP, inside);
-        scope.facts.put("n", 1); // what is told later changes nothing
+        scope.facts.put("n", 1); // a value recorded later has no effect
         inside.instancesDone = 1;
         instances.end(STEP, frame);
         return findings.all();
@@ -81,7 +81,7 @@ class InstancesTest {
                 });
     }
 
-    /** Between the frame's begin and that of its instances others may change what the number was computed from. */
+    /** The variable may change between the start of the multi-instance body and that of its instances. */
     @Test
     void theNumberIsComputedWhenTheFrameBegins() throws Exception {
         try (Office office = new Office()) {

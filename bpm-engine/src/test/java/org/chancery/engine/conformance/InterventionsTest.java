@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an administrator does past the model is one deviation, and the case goes on; what is untrue of it is named. */
+/** Tests that a manual intervention is one deviation, that the case continues, and that forgeries are reported. */
 class InterventionsTest {
 
     private static final String LINE = """
@@ -39,7 +39,7 @@ class InterventionsTest {
             b -> e
             """;
 
-    /** The same with a step more, and a subprocess around the last one, whose name is another. */
+    /** The same model with an extra step, and with the last step renamed and wrapped in a subprocess. */
     private static final String LONGER = """
             start s
             user a
@@ -61,7 +61,7 @@ class InterventionsTest {
             late -> e2
             """;
 
-    /** A subprocess that pays is around the last step. */
+    /** A model whose last step is inside a payment subprocess. */
     private static final String PAID = """
             start s
             user a
@@ -182,7 +182,7 @@ class InterventionsTest {
                 .containsExactlyInAnyOrder("stopped-without-cause a", "not-reached b");
     }
 
-    /** The first that is told of an element in this way, as of another visit. */
+    /** Copies the element's first transition of this type, as if from another activity instance. */
     private static ObjectNode again(Forger made, String type, String element) {
         ObjectNode told = made.records().stream()
                 .flatMap(
@@ -195,7 +195,7 @@ class InterventionsTest {
         return told.has("instance") ? told.put("instance", "forged") : told;
     }
 
-    /** The leader tells this besides, at once after the first such transition, and nothing in later records. */
+    /** Inserts forged transitions directly after the first matching one and drops all later records. */
     private static void behind(Forger made, String type, String element, ObjectNode... lies) {
         List<ObjectNode> records = made.records();
         for (int i = 0; i < records.size(); i++) {
@@ -213,7 +213,7 @@ class InterventionsTest {
         }
     }
 
-    /** What was not ordered does not pass because something inside it was, or could have been. */
+    /** A subprocess is not accepted merely because a step inside it was, or could have been, requested. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -251,7 +251,7 @@ class InterventionsTest {
                 .contains("modified paid", "not-reached ps");
     }
 
-    /** Begins under a line, goes over to a longer one. */
+    /** Starts a case on the linear model and migrates it to the longer one. */
     private static Forger migrated(String process, String... acts) throws IOException {
         return between(LINE, LONGER, process, acts);
     }
@@ -295,7 +295,7 @@ class InterventionsTest {
         assertThat(judged.ended()).isPresent();
     }
 
-    /** Before or behind an element at which the engine pauses, and which is in a subprocess from then on. */
+    /** The token waits at an asynchronous continuation before or after an element that moves into a subprocess. */
     @ParameterizedTest
     @CsvSource({"a, user a asyncAfter, task b", "b, user a, task b asyncBefore"})
     void whatWaitsGoesOnInsideASubprocess(String at, String a, String b) throws IOException {
@@ -315,7 +315,7 @@ class InterventionsTest {
         assertThat(judged.ended()).isPresent();
     }
 
-    /** The engine moves it as it is, whatever the new model says of its time. */
+    /** The engine migrates a running timer unchanged, regardless of its duration in the new model. */
     @Test
     void aTimerThatRanBeforeKeepsItsTime() throws IOException {
         String timed = """
@@ -381,7 +381,7 @@ class InterventionsTest {
                 .contains("other-model a");
     }
 
-    /** Two persons record each, and the case is certified as one whose deviations are recorded; a restart changes nothing. */
+    /** Two people record each deviation, and the case is certified as "recorded". A restart changes nothing. */
     @Test
     void bothCanBeRecordedAndAJudgeGoesOnAfterARestart() throws Exception {
         migrated("kept", "set n 1", "migrate kept", "modify cancel=a before=c", "complete c", "complete b2");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A judge that fails says so of the case at which it failed; of no case does it say what it does not know. */
+/** Tests that a checker failure is reported for the affected case and leads to no unfounded verdicts. */
 class JudgeFailureTest {
 
     private static final String RATES = DecisionLiesTest.dmn("rates", "hitPolicy='FIRST'");
@@ -32,7 +32,7 @@ class JudgeFailureTest {
     private static List<Leaf> failing;
     private static List<Leaf> idle;
 
-    /** The case of the decision, and after its first record one that does without. */
+    /** Runs cases that use the decision, alternating with cases that do not. */
     @BeforeAll
     static void open() throws Exception {
         office = new Office();
@@ -174,7 +174,7 @@ class JudgeFailureTest {
         assertThatThrownBy(() -> read(full, records)).isInstanceOf(OutOfMemoryError.class);
     }
 
-    /** Where a case stands after a record that cannot be read, nobody knows, nor what it waits for. */
+    /** After an unreadable record, the case's position and wait states are unknown. */
     @Test
     void aCaseWithARecordThatCannotBeReadIsNotJudgedFromThereOn() throws Exception {
         for (String broken : List.of("actor", "v", "transitions")) {

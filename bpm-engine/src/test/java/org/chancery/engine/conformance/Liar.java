@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Lies about a whole log at random: every tenth entry is another, or stands elsewhere. */
+/** Corrupts a log at random: about one entry in ten is altered or moved. */
 final class Liar {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -22,7 +22,7 @@ final class Liar {
 
     private Liar() {}
 
-    /** @return hashes of models that are to be had from nobody */
+    /** @return the hashes of models to treat as unavailable */
     static Set<String> lie(List<byte[]> log, Random random) throws IOException {
         List<String> hashes = new ArrayList<>();
         for (int leaf = 0; leaf < log.size(); leaf++) {

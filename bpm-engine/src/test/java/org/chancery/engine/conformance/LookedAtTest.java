@@ -11,7 +11,7 @@ import org.chancery.ledger.JudgeMemory;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 
-/** A case on somebody's screen is asked for every few seconds: if it was put by it is followed again once. */
+/** Tests that an evicted case is replayed only once, although a screen polls it every few seconds. */
 class LookedAtTest {
 
     @Test

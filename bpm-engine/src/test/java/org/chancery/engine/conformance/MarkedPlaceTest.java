@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two deviations of one code at one element in one entry are recorded each by itself. */
+/** Tests that two deviations with the same code, element and entry are recorded separately. */
 class MarkedPlaceTest {
 
     private static final String GROUND = "The approval was given on paper; the file holds it.";
@@ -21,7 +21,7 @@ class MarkedPlaceTest {
         return found;
     }
 
-    /** @param mark none, as in a record of before there were any, if it is empty */
+    /** @param mark the deviation's mark, or empty for a record written before marks existed */
     private void tell(long leaf, String type, String person, String mark, String more) throws Exception {
         String record = "{\"v\":3,\"id\":\"x\",\"kind\":\"business\",\"time\":\"2030-01-01T00:00:00Z\",\"case\":\"c\","
                 + "\"actor\":{\"org\":\"audit\",\"key\":\"" + person + "\"},\"transitions\":[{\"type\":\"" + type
@@ -35,7 +35,7 @@ class MarkedPlaceTest {
         return findings.all().stream().noneMatch(one -> one.records(deviation));
     }
 
-    /** Records name deviations by their marks: these must never change. */
+    /** Records identify deviations by their marks, so the format must never change. */
     @Test
     void marksAreAFormat() {
         assertThat(marked(0, Map.of())).isEqualTo("r5cFdqWsd75RngSVdcqytd3jJy_Qc47x2TKYeuUatx0");

@@ -21,7 +21,7 @@ import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.runtime.ProcessInstanceModificationBuilder;
 import org.operaton.bpm.engine.task.Task;
 
-/** Runs sketched models on the real engine, told what to do in words, and hands out the records this made. */
+/** Runs shorthand models on the real engine from textual actions, and returns the resulting records. */
 final class Office implements AutoCloseable {
 
     private final InMemoryLedger ledger = new InMemoryLedger();
@@ -42,7 +42,7 @@ final class Office implements AutoCloseable {
                 .deploy();
     }
 
-    /** Deploys and runs a process; the records it made. */
+    /** Starts a deployed process, runs the actions and returns the resulting records. */
     List<Leaf> run(String key, Map<String, Object> variables, String... acts) {
         long from = ledger.head().size();
         as("registry", "p-founder", () -> {
@@ -55,7 +55,7 @@ final class Office implements AutoCloseable {
         return ledger.leaves(from, ledger.head().size());
     }
 
-    /** More happens to the process that was run last; the records this makes. */
+    /** Runs more actions on the last started process and returns the resulting records. */
     List<Leaf> go(String... acts) {
         long from = ledger.head().size();
         for (String act : acts) {
@@ -131,7 +131,7 @@ final class Office implements AutoCloseable {
         Acting.as(new Actor(person, org, Set.of(role), Set.of(org)), act);
     }
 
-    /** {@code cancel=a before=b after=c on=flow as=ROLE}; an administrator does it unless somebody else is named. */
+    /** Runs {@code cancel=a before=b after=c on=flow as=ROLE}. The role defaults to administrator. */
     private void modify(String[] words) {
         ProcessInstanceModificationBuilder change =
                 node.engine.getRuntimeService().createProcessInstanceModification(instance);
@@ -162,7 +162,7 @@ final class Office implements AutoCloseable {
                 .orElse(Actor.Role.ADMINISTRATOR);
     }
 
-    /** {@code process a>b as=ROLE}: to its newest version; what has the same id there need not be named. */
+    /** Migrates to the latest version: {@code process a>b as=ROLE}. Equal ids are mapped automatically. */
     private void migrate(String[] words) {
         RuntimeService runtime = node.engine.getRuntimeService();
         String from = runtime.createProcessInstanceQuery()

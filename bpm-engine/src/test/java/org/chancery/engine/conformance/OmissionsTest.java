@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a case that waits: no clock that has done its part is missed, and none that has run out counts. */
+/** Tests omissions in waiting cases: a fired timer is not overdue, and an expired clock no longer counts. */
 class OmissionsTest {
 
     private static Office office;
@@ -59,7 +59,7 @@ class OmissionsTest {
         office.close();
     }
 
-    /** @return codes and elements of what is left out so long after now */
+    /** @return the code and element of each omission after the given time has passed */
     private static List<String> omissions(List<Leaf> before, Forger made, Duration later) throws IOException {
         List<byte[]> records = new ArrayList<>(made.written());
         records.add(Forger.atTime(before.getFirst().publicPart(), Instant.now().plus(later)));

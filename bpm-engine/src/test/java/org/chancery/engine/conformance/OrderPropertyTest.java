@@ -16,10 +16,7 @@ import org.chancery.ledger.Leaf;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
-/**
- * In a case whose every step needs the one before it, no other order of its records, and no other order of its
- * transitions, is ever said to be lawful.
- */
+/** Tests that, in a strictly sequential case, no reordering of records or transitions is accepted as conformant. */
 class OrderPropertyTest {
 
     private static final String CHAIN = """
@@ -77,7 +74,7 @@ class OrderPropertyTest {
         return shuffled;
     }
 
-    /** Two transitions change places, within a record or across records. */
+    /** Swaps two transitions, within a record or across records. */
     private static List<byte[]> exchanged(List<Leaf> made, Random random) throws IOException {
         Forger forger = new Forger(made);
         ArrayNode one = transitions(forger, random);

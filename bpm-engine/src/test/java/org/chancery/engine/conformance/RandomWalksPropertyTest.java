@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Wherever the real engine goes on a construct's model, also where nobody thought of, the judge goes along; and restarts
- * of a witness change nothing of what it says of that, or of lies about it.
+ * Tests that the checker accepts any path the real engine takes through a construct's model, and that witness restarts
+ * do not change the results for genuine or forged records.
  */
 class RandomWalksPropertyTest {
 
@@ -64,7 +64,7 @@ class RandomWalksPropertyTest {
         assertThat(ended).isGreaterThan(all / 2);
     }
 
-    /** What was walked, and what a lying leader would have made of it. */
+    /** Uses the log of the walks, corrupted as by a malicious leader. */
     private void restartsChangeNothing(List<byte[]> told, ModelTexts texts, Random random, long seed)
             throws IOException {
         List<byte[]> log = new ArrayList<>(told);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rules by which the judge takes a deviation for recorded: two persons, one of them an auditor, one ground. */
+/** Tests the rules for recording a deviation: two people, at least one of them an auditor, and one reason. */
 class RecordingsTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +41,7 @@ class RecordingsTest {
     private LedgerJudge judge;
     private Finding deviation;
 
-    /** Somebody of another department approved; then the case went on to its end. */
+    /** Runs a case to its end, with the approval given by a clerk of the wrong department. */
     @BeforeAll
     static void approveForAnotherDepartment() throws Exception {
         try (Office office = new Office()) {
@@ -68,7 +68,7 @@ class RecordingsTest {
         }
     }
 
-    /** Whoever acted in the entry that deviates may say why, but not that it is so. */
+    /** The actor of the deviating entry may propose a reason but may not confirm it. */
     @Test
     void nobodyConfirmsWhatTheyDidThemselves() throws Exception {
         String doer =
@@ -121,7 +121,7 @@ class RecordingsTest {
         return judge.judge(records.size() - 1, record);
     }
 
-    /** A record of one step, as the engine writes it, with changes. */
+    /** Appends a single-step record in the engine's format, after applying the change. */
     private List<Judgement> tell(String type, String person, String role, Consumer<ObjectNode> change) {
         ObjectNode record = JSON.createObjectNode();
         record.put("v", 3)
@@ -182,7 +182,7 @@ class RecordingsTest {
         assertThat(JSON.readTree(certificate).at("/deviations/0/code").asText()).isEqualTo(deviation.code());
     }
 
-    /** What a leader may not write: each is a deviation of its own, and records nothing. */
+    /** Each invalid confirmation is itself a deviation and leaves the original one open. */
     @ParameterizedTest
     @CsvSource({
         "admin,   ADMINISTRATOR, record-same-person",
@@ -223,7 +223,7 @@ class RecordingsTest {
         assertThat(judged().isOpen(deviation)).isTrue();
     }
 
-    /** A judge that lacks the model has found nothing; that proves nothing against those who record. */
+    /** A checker without the model finds no deviations, which does not prove that a recording is unfounded. */
     @Test
     void whoDidNotSeeTheCaseAccusesNobodyOfRecordingIt() throws Exception {
         judge = new LedgerJudge(hash -> Optional.empty());
@@ -241,7 +241,7 @@ class RecordingsTest {
         refused("record-unfounded");
     }
 
-    /** What was seen before the case went dark can be told of still. */
+    /** Entries checked before the case became unreadable can still be assessed. */
     @Test
     void whoSawTheEntryKnowsThatThereWasNothingToRecord() throws Exception {
         ObjectNode hidden = (ObjectNode) JSON.readTree(told.getLast());

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** What a decision rests on is decided by the same file, in the same evaluation. */
+/** Tests that required decisions come from the same file and the same evaluation. */
 class RequiredDecisionsTest {
 
     private static final String OLD = file(1);
@@ -44,7 +44,7 @@ class RequiredDecisionsTest {
         office.close();
     }
 
-    /** A grade that rests on the risk, a table, and on the bonus, an expression. */
+    /** Builds a grade decision that requires the risk (a table) and the bonus (an expression). */
     private static String file(int risk) {
         return "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'"
                 + " xmlns:camunda='http://camunda.org/schema/1.0/dmn' id='grades' name='grades' namespace='n'>"
@@ -98,7 +98,7 @@ class RequiredDecisionsTest {
         assertThat(judged.ended()).isPresent();
     }
 
-    /** Whoever told the risk by the table of before would choose the fee. */
+    /** A leader that could use the older risk table could choose the fee. */
     @Test
     void anOlderTableBelowANewOneIsAnotherDecision() throws IOException {
         String old = Library.hash(OLD.getBytes(StandardCharsets.UTF_8));

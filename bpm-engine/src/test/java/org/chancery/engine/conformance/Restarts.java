@@ -27,8 +27,8 @@ import org.chancery.ledger.witness.Jury;
 import org.chancery.ledger.witness.Witness;
 
 /**
- * Lets witnesses judge one log, one of them without a stop, the others stopped and started at random, with few cases in
- * memory: each must find, state and certify the same, and say the same of every case.
+ * Has several witnesses check one log: one without interruption, the others with random restarts and a small case
+ * cache. All must produce the same findings, statements, certificates and case results.
  */
 final class Restarts {
 
@@ -40,22 +40,22 @@ final class Restarts {
     private final List<String> cases;
     private final List<Head> heads = new ArrayList<>();
 
-    /** How a witness comes to its end before it is started again. */
+    /** The way a witness is stopped before a restart. */
     enum Stop {
         CLOSED,
         KILLED,
-        /** Closed, and somebody flips a bit of what it kept. */
+        /** Closed, then one bit of its saved state is flipped. */
         FLIPPED,
-        /** Closed, and somebody puts back what it had kept earlier. */
+        /** Closed, then its saved state is replaced with an older copy. */
         OLDER
     }
 
     /**
-     * What a witness says.
+     * The output of a witness.
      *
-     * @param findings after each head, as they are signed
-     * @param certificates by case: all that they say but for the tree
-     * @param cases all there is to say of each, what was left out as well
+     * @param findings the signed findings after each head
+     * @param certificates the certificate contents by case, excluding the tree
+     * @param cases the full result for each case, including omissions
      */
     record Said(
             List<String> findings, Map<String, Map<String, Object>> certificates, Map<String, CaseJudgement> cases) {}
@@ -71,12 +71,12 @@ final class Restarts {
         sizes.forEach(size -> heads.add(log.head(size)));
     }
 
-    /** How often the log was read from its first entry on. */
+    /** Returns how often the log was read from its first entry. */
     int beginnings() {
         return log.beginnings();
     }
 
-    /** By one that is never stopped and holds all cases. */
+    /** Runs a witness that never stops and keeps all cases in memory. */
     Said inOneGo() throws IOException {
         try (Run run = new Run("one go", Integer.MAX_VALUE)) {
             heads.forEach(run::judge);
@@ -84,7 +84,7 @@ final class Restarts {
         }
     }
 
-    /** By one that is stopped now and then. */
+    /** Runs a witness that is restarted at random. */
     Said stopped(String name, Stop stop, int present, Random random) throws IOException {
         try (Run run = new Run(name, present)) {
             for (Head head : heads) {
@@ -120,7 +120,7 @@ final class Restarts {
         }
 
         void judge(Head head) {
-            now = now.plusSeconds(40); // so that the state is kept every other time
+            now = now.plusSeconds(40); // so that the state is saved every second time
             jury.judge(head, log);
             findings.add(jury.newest().orElseThrow().findingsText());
         }
@@ -146,7 +146,7 @@ final class Restarts {
             }
         }
 
-        /** The first state every time: the whole folder, as from a copy of the disk. */
+        /** Always restores the first saved state, for the whole directory, as from a disk backup. */
         private void putBack() throws IOException {
             boolean first = earlier.isEmpty();
             for (Path file : kept()) {
@@ -169,7 +169,7 @@ final class Restarts {
                 }
             }
             if (files.isEmpty()) {
-                return; // it has seen no case yet
+                return; // no case has been seen yet
             }
             Path file = files.get(random.nextInt(files.size()));
             byte[] bytes = Files.readAllBytes(file);
@@ -178,7 +178,7 @@ final class Restarts {
         }
 
         Said said() {
-            jury.judge(heads.getLast(), log); // it may just have been started
+            jury.judge(heads.getLast(), log); // the witness may have just restarted
             Map<String, Map<String, Object>> certificates = new TreeMap<>();
             try (Stream<Path> all = Files.walk(own)) {
                 for (Path file : all.filter(Files::isRegularFile)

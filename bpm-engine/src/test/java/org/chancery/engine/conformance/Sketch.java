@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A process model in a few lines of text, for tests. One element a line: kind, id, then words and {@code name=value}
- * (underscores in a value stand for blanks); {@code a -> b : condition} is a flow, {@code a => b} a default flow;
- * braces hold what is inside a subprocess.
+ * Builds a test process model from shorthand text. Each line is one element: kind, id, then flags and
+ * {@code name=value} pairs (an underscore in a value means a space). {@code a -> b : condition} is a flow and
+ * {@code a => b} a default flow. Braces enclose the contents of a subprocess.
  */
 final class Sketch {
 
@@ -27,8 +27,8 @@ final class Sketch {
     private Sketch() {}
 
     /**
-     * @param key of the process
-     * @param facts names of public facts, divided by commas
+     * @param key the process key
+     * @param facts comma-separated names of the public facts
      */
     static String of(String key, String facts, String text) {
         Sketch sketch = new Sketch();

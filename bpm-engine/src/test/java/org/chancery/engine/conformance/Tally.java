@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts what became of foreign models. */
+/** Counts the outcomes of running third-party models. */
 final class Tally {
 
     /**
-     * Where Operaton 1.0.3 itself leaves its model, and the judge says so: if a signal end event is all that is left of
-     * a process, its signal ends the process, and the event subprocess that waits for it never begins.
+     * Cases where Operaton 1.0.3 itself deviates from the model, as the checker reports. If a signal end event is the
+     * last active element, the process ends and the event subprocess waiting for the signal never starts.
      */
     private static final Set<String> ENGINES_OWN =
             Set.of("HistoricActivityInstanceStateTest.testEventSubprocessSignalCancel.bpmn signalEnd");

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a witness makes of the records of a household's erasure. */
+/** Tests conformance checking of household erasure records. */
 class TenancyErasuresTest {
 
     private static final String REQUESTED = told("erasure-requested", "");
@@ -48,7 +48,7 @@ class TenancyErasuresTest {
                 + "'}],'v':3}";
     }
 
-    /** Each record by a judge that has just been restarted. */
+    /** Checks each record with a freshly restarted checker. */
     private static List<String> judged(String... records) {
         List<String> codes = new ArrayList<>();
         Conformance judge = new Conformance(hash -> Optional.empty());

@@ -8,7 +8,7 @@ import org.chancery.ledger.verify.MerkleFrontier;
 import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.witness.LogView;
 
-/** A log in memory, as a witness reads it; counts how often it was read from its first entry on. */
+/** An in-memory log for witnesses that counts how often it is read from the first entry. */
 final class ToldLog implements LogView {
 
     private static final int AT_ONCE = 100;

@@ -33,29 +33,29 @@ import org.operaton.bpm.engine.task.IdentityLink;
 import org.operaton.bpm.engine.task.Task;
 
 /**
- * Walks cases at random through whatever the real engine offers: completes tasks and work outside, reports errors,
- * delivers messages and signals, lets time pass. What is lawful the judge must find lawful, wherever the walk leads.
+ * Drives cases through the real engine at random: completes user and external tasks, reports errors, delivers messages
+ * and signals, and advances time. The checker must accept every conformant walk.
  */
 final class Wanderer implements AutoCloseable {
 
     private static final int MOST_STEPS = 40;
     private static final int MOST_REFUSALS = 12;
 
-    /** One thing that may be done next. */
+    /** A possible next action. */
     private interface Act {
         void run() throws Exception;
     }
 
     /**
-     * How a walk went.
+     * The result of a walk.
      *
-     * @param started whether there was a way to begin
-     * @param ended whether nothing of it is left to do
-     * @param refusals what the engine answered to what was tried in vain
+     * @param started whether the process could be started
+     * @param ended whether it ran to completion
+     * @param refusals the engine's error messages for failed attempts
      */
     record Walk(boolean started, boolean ended, int steps, List<String> refusals) {}
 
-    /** Stands still until a case has nothing else to do than to wait. */
+    /** A clock that advances one millisecond per read and jumps forward when a timer is run. */
     private static final class PatientClock extends Clock {
         private volatile Instant now = Instant.parse("2026-11-23T01:00:00Z");
 
@@ -113,7 +113,7 @@ final class Wanderer implements AutoCloseable {
                 > 0;
     }
 
-    /** @param errors codes that work may report besides its results */
+    /** @param errors BPMN error codes that tasks may report instead of completing */
     Walk walk(String process, Map<String, Object> values, Set<String> errors, Set<String> escalations, Random random) {
         List<String> refusals = new ArrayList<>();
         if (!begin(process, values, refusals)) {
@@ -229,7 +229,7 @@ final class Wanderer implements AutoCloseable {
                         .getActivityId();
     }
 
-    /** Steps that wait for nothing but a call. */
+    /** Returns actions for steps that only wait to be signalled. */
     private List<Act> waitingSteps() {
         List<Act> acts = new ArrayList<>();
         for (Execution execution : sorted(
@@ -303,7 +303,7 @@ final class Wanderer implements AutoCloseable {
         ledger.leaves(judge.next(), ledger.head().size()).forEach(leaf -> judge.read(judge.next(), leaf.publicPart()));
     }
 
-    /** What the judge says of the cases that began since it was asked last. */
+    /** Returns the checker's results for the cases started since the last call. */
     List<CaseJudgement> judgements() {
         read();
         List<CaseJudgement> all = judge.all();
@@ -316,19 +316,19 @@ final class Wanderer implements AutoCloseable {
         return ledger.head().size();
     }
 
-    /** Public parts of all records so far. */
+    /** Returns the public parts of all records so far. */
     List<byte[]> told() {
         return ledger.leaves(0, ledger.head().size()).stream()
                 .map(Leaf::publicPart)
                 .toList();
     }
 
-    /** The models that were deployed. */
+    /** Returns the deployed models. */
     ModelTexts texts() {
         return hash -> Optional.ofNullable(texts.get(hash));
     }
 
-    /** Ends what is left of all cases. */
+    /** Deletes all remaining process instances. */
     void clear() {
         instances().stream()
                 .filter(instance -> instance.getId().equals(instance.getRootProcessInstanceId()))
@@ -337,7 +337,7 @@ final class Wanderer implements AutoCloseable {
         judgedCases = judge.all().size();
     }
 
-    /** Takes back all deployments, so that what they wait for does not reach the cases of others. */
+    /** Deletes all deployments, so that their subscriptions and timers do not affect other cases. */
     void undeploy() {
         clear();
         deployments.forEach(id -> engine.getRepositoryService().deleteDeployment(id, true));

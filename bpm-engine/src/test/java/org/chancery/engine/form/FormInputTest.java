@@ -311,7 +311,7 @@ class FormInputTest {
                         refused -> assertThat(refused.problems())
                                 .extracting(Problem::code)
                                 .containsExactly("field.pattern"));
-        String slow = "b".repeat(FormInput.MAX_TEXT - 3) + " b@"; // read once from each of its letters
+        String slow = "b".repeat(FormInput.MAX_TEXT - 3) + " b@"; // the matcher rescans from every character
         assertThat(input.check(form, Map.of("company", "Tianshan", "postcode", slow)))
                 .containsEntry("postcode", slow);
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.erdtman.jcs.JsonCanonicalizer;
 import org.junit.jupiter.api.Test;
 
-/** Held against an independent implementation of RFC 8785. */
+/** Compares the output with an independent implementation of RFC 8785. */
 class CanonicalJsonTest {
 
     @Test

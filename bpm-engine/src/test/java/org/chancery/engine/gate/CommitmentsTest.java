@@ -15,7 +15,7 @@ class CommitmentsTest {
 
     private final byte[] seed = "0123456789abcdef".getBytes(StandardCharsets.UTF_8);
 
-    /** What a court would do that is shown 'b' alone: its salt and its value. */
+    /** Verifies 'b' from its salt and value alone, as a court would. */
     @Test
     void oneValueIsShownWithoutTheOthers() throws Exception {
         byte[] salt = Commitments.salt(seed, 4, "b");

@@ -10,8 +10,8 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
 /**
- * Makes a dictionary for private parts from records of typical processes. Run by hand over the ledgers of the services'
- * scenarios and of {@code ./chancery bench records}; its result is committed.
+ * Trains the compression dictionary for private parts on records of typical processes. Run it manually on the ledgers
+ * of the service scenarios and of {@code ./chancery bench records}, and commit the result.
  */
 public final class DictionaryTraining {
 
@@ -19,7 +19,7 @@ public final class DictionaryTraining {
     private static final int LEVEL = 19;
     private static final int HEADER = 13;
 
-    /** What is longer than this fills its own record with repetitions and gains little from a dictionary. */
+    /** Longer records have enough internal repetition and gain little from a dictionary. */
     private static final int LONGEST = 16 * 1024;
 
     private DictionaryTraining() {}

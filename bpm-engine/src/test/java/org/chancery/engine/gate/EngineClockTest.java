@@ -24,7 +24,7 @@ class EngineClockTest {
         ClockUtil.reset();
     }
 
-    /** Else a timer that fires on Thursday is recorded on Monday, and the judge finds it too early. */
+    /** Otherwise a timer that fires on Thursday is recorded on Monday, and the checker reports it as too early. */
     @Test
     void aCommandThatIsOvertakenAfterItsLookAtTheClockDoesNotTurnTheTimeBack() {
         EngineClock engine = new EngineClock(((InstantSource) this::look).withZone(ZoneOffset.UTC));

@@ -20,7 +20,7 @@ import org.chancery.engine.image.Table;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 
-/** What is not a whole private part ends in one kind of exception, so that replay can name the leaf. */
+/** Tests that any corrupt private part causes the same exception type, so that replay can report the leaf. */
 class PrivatePartTest {
 
     private static final long NOW = 1_795_395_600_000_000L;
@@ -63,7 +63,7 @@ class PrivatePartTest {
                         RowImage.delete(table, key)));
     }
 
-    /** Sealed as it is, whatever it says. */
+    /** Compresses the bytes and adds a header, without validating them. */
     private byte[] packed(byte[] plain) {
         byte[] packed = Compression.pack(plain);
         return ByteBuffer.allocate(HEADER + packed.length)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Words within texts and quoted names are no words of the statement, however long they are. */
+/** Tests that keywords inside string literals and quoted identifiers of any length are ignored. */
 class SelectTextTest {
 
     @Test

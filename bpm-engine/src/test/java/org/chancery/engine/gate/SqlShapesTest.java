@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which statement is read as what: the table of SQL shapes. */
+/** Tests the classification of SQL statements. */
 class SqlShapesTest {
 
     private static SqlShapes shapes;

@@ -15,7 +15,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Only an H2 file that H2 closed whole is believed. */
+/** Tests that an H2 file is trusted only after a clean shutdown. */
 class CleanStopTest {
 
     private static final int BLOCK = 4_096;
@@ -48,7 +48,7 @@ class CleanStopTest {
         assertThat(stop.isBelieved()).isTrue();
     }
 
-    /** H2 closes without a word after an I/O error, and lets go of its lock; its file's head tells. */
+    /** After an I/O error H2 closes silently and releases its lock; only the file header shows this. */
     @Test
     void whatH2GaveUpIsNotBelieved() throws Exception {
         written().close();
@@ -98,7 +98,7 @@ class CleanStopTest {
         }
     }
 
-    /** H2 breaks its own assertions on some such files if it compacts them as it closes, and gives up. */
+    /** If H2 compacts a fragmented file on close, it can fail its own assertions and abort. */
     @Test
     void aFileFullOfHolesIsClosedInPeace() throws Exception {
         Random random = new Random(1);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Wherever a crash comes, the file is brought back to its last save point, byte for byte. */
+/** Tests that after a crash at any point the file is restored to its last savepoint, byte for byte. */
 class RollbackJournalTest {
 
     private static final int SIZE = 40_000;
@@ -107,7 +107,7 @@ class RollbackJournalTest {
     @Test
     void aJournalThatCannotBeWrittenIsGoneBeforeTheFileIs() throws IOException {
         journal.save(file, 1);
-        file.truncate(5); // so that what is to be noted cannot be read
+        file.truncate(5); // makes the data to be journalled unreadable
         write(0, 10);
         assertThat(file.size()).isEqualTo(10);
         assertThat(RollbackJournal.rollBack(folder.resolve("journal"), file)).isEmpty();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a kill leaves of a database: a copy of its files, made while it runs. */
+/** Tests recovery after a kill, simulated by copying the files of a running database. */
 @Timeout(120)
 class SavePointsTest {
 
@@ -80,7 +80,7 @@ class SavePointsTest {
         }
     }
 
-    /** H2 uses the room of older versions again at once here, as it does after 45 seconds. */
+    /** H2 reuses the space of old versions immediately here, instead of after 45 seconds. */
     @Test
     void whileSeveralWriteEachSavePointHasWholeTransactionsAndAllThatCameBefore() throws Exception {
         run("set retention_time 0");
@@ -172,7 +172,7 @@ class SavePointsTest {
         assertThat(left).isDirectoryContaining("glob:**/unclean-*");
     }
 
-    /** As after an {@code OutOfMemoryError}: the next connection finds whatever was written last. */
+    /** As after an {@code OutOfMemoryError}: the next connection sees the last written state. */
     @Test
     void aFileThatH2GaveUpAndOpenedAgainIsNotClosedInPeace() throws Exception {
         assertThat(database.savePoints().take()).isTrue();
@@ -198,7 +198,7 @@ class SavePointsTest {
         return killed(temp.resolve("running"));
     }
 
-    /** The journal last: it has whatever is overwritten while the file is copied. */
+    /** Copies the journal last, so that it covers everything overwritten while the file was copied. */
     private Path killed(Path running) throws IOException {
         Path left = Files.createDirectory(temp.resolve("killed-" + ++kills));
         for (String name : List.of("engine.mv.db", "engine.journal")) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class SchemaVersionsTest {
 
-    /** Ledgers were written under these. A new version adds one at the end; none is ever changed. */
+    /** Fingerprints used by existing ledgers. Append one for each new version; never change one. */
     private static final List<String> RELEASED =
             List.of("00000000");
 
@@ -66,7 +66,7 @@ class SchemaVersionsTest {
                 .isNotEqualTo(madeBy(List.of(first)));
     }
 
-    /** Without the rows, such as the line for its log of versions. */
+    /** Reads the script without its inserts, such as the schema log entry. */
     private static List<String> ofOperaton(String script) {
         return SqlScript.read("org/operaton/bpm/engine/db/" + script + ".sql").orElseThrow().stream()
                 .filter(sql -> !sql.startsWith("insert"))

@@ -48,7 +48,7 @@ class SetHashTest {
         assertThat(SetHash.of(hash.bytes())).isEqualTo(hash);
     }
 
-    /** As its Javadoc says, written down a second time: block after block of a counter, number after number. */
+    /** Independently implements the documented definition, one counter block and one sum at a time. */
     @Test
     void eachSumIsWhatTheDefinitionSays() throws Exception {
         List<byte[]> rows = rows(3);

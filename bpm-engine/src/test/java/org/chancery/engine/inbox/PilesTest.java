@@ -23,7 +23,7 @@ import org.chancery.engine.Tasks;
 import org.chancery.engine.identity.Duty;
 import org.junit.jupiter.api.Test;
 
-/** More tasks than one pile holds, which come, change and go: all that piles keep is held against a plain list. */
+/** Compares the index with a plain list while tasks in several segments are added, changed and removed. */
 class PilesTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T01:00:00Z");

@@ -20,7 +20,7 @@ import org.chancery.engine.CaseHistory.Visit;
 import org.chancery.engine.Insights.Analysis;
 import org.junit.jupiter.api.Test;
 
-/** Records are written as transitions with commas between: type, element, and members as NAME=VALUE. */
+/** Test records are comma-separated transitions, each with a type, an element and NAME=VALUE members. */
 class ReadingTest {
 
     private static final Plan PLAN = new Plan(
@@ -79,7 +79,7 @@ class ReadingTest {
         assertThat(mining.analysis().variants().getFirst().flows()).containsExactly("f7");
     }
 
-    /** An hour passes from one to the next. */
+    /** Builds a history from records that are one hour apart. */
     private static CaseHistory read(String... records) {
         Reading reading = new Reading("p", model -> PLAN);
         for (int entry = 0; entry < records.length; entry++) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A file that some page could not read is refused when it is deployed, not when the page is opened. */
+/** Tests that an unreadable file is rejected at deployment, not when a page that needs it is opened. */
 class BrokenFilesTest {
 
     private final ModelCheck check = new ModelCheck(Set.of(), Set.of());
@@ -51,7 +51,7 @@ class BrokenFilesTest {
                 .containsExactly("form.half-character");
     }
 
-    /** An XML parser heeds what a file says of its encoding; the diagram, the case's page and its proof do not. */
+    /** An XML parser honours the declared encoding, but the diagram, the case page and its proof do not. */
     @ParameterizedTest
     @CsvSource({
         "p.bpmn, UTF-16, <?xml version='1.0' encoding='UTF-16'?><definitions/>",

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The form and the table here answer yes, no or later; a gateway that has no default must know all three. */
+/** The form and the table return yes, no or later. A gateway without a default flow must cover all three. */
 class ChoiceRuleTest {
 
     private static final String FORM = """

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Expressions, conditions and decisions that reach for Java, for the engine or for the clock are refused, and the element is named. */
+/**
+ * Tests that expressions, conditions and decisions that access Java, the engine or the clock are rejected, and that the
+ * element is reported.
+ */
 class HostileExpressionsTest {
 
     @ParameterizedTest
@@ -165,7 +168,7 @@ class HostileExpressionsTest {
                 .containsExactly(tuple("model.feel", "e"));
     }
 
-    /** What nests without brackets, as long as it may be: the parser recurses, on the stack that jobs run on. */
+    /** Covers maximum-length nesting without brackets, since the parser recurses on a job thread's stack. */
     @ParameterizedTest
     @ValueSource(
             strings = {"-", "if true then ", "for x in [1] return ", "some x in [true] satisfies ", "1 + ", "1 ** "})
@@ -207,7 +210,7 @@ class HostileExpressionsTest {
                 .isEmpty();
     }
 
-    /** Which functions there are decides which {@link Feel} must refuse: a new one is looked at before it is let in. */
+    /** Fails when FEEL gains a function, so that it is reviewed for whether {@link Feel} must reject it. */
     @Test
     void theFunctionsOfFeelAreThoseThatWereLookedAt() throws IOException {
         BuiltinFunctions builtin =

@@ -23,7 +23,7 @@ import org.operaton.bpm.engine.impl.bpmn.behavior.SubProcessActivityBehavior;
 import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.operaton.bpm.engine.impl.pvm.process.ActivityImpl;
 
-/** Models that reach for Java, for the machine or for other files are refused, and the element is named. */
+/** Tests that models that access Java, the host or other files are rejected, and that the element is reported. */
 class HostileModelsTest {
 
     @ParameterizedTest
@@ -146,7 +146,7 @@ class HostileModelsTest {
                 .isEmpty();
     }
 
-    /** Whatever a model's text looked like: what the parser made of it is what would run. */
+    /** Checks the parsed model, because that is what would run, regardless of the XML. */
     @Test
     void aParsedActivityThatRunsAnythingUnlistedIsRefused() {
         ProcessDefinitionEntity process = new ProcessDefinitionEntity();

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
-/** Models and decisions made of one line each, and what the check of models finds in them. */
+/** Builds one-line processes and decisions and runs the model checks on them. */
 final class OneLineModels {
 
-    /** Knows one work, one check of a field. */
+    /** A checker with one service task handler and one field validator. */
     static final ModelCheck CHECK = new ModelCheck(Set.of("issueCode"), Set.of("citizen-id"));
 
     private OneLineModels() {}

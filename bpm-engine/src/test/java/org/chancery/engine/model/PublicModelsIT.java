@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code ./chancery bench lint DIR}: the rules of BPMN over other people's models, which are not part of this project. It
- * prints how many files each rule refuses, and writes each finding to {@code target/lint.txt}, for a person to judge. ADR
- * 0040 says where to get the sets, and what was found in them. Without a folder, it checks the verdicts on the default
- * {@link ThirdPartyModels}.
+ * {@code ./chancery bench lint DIR}: runs the BPMN lint rules on third-party models, which are not part of this
+ * project. Prints how many files each rule rejects, and writes every finding to {@code target/lint.txt} for manual
+ * review. ADR 0040 lists the sources of the model sets and the results. Without a directory, it checks the verdicts on
+ * the default {@link ThirdPartyModels}.
  */
 @Tag(Suite.INTEROP)
 class PublicModelsIT {
@@ -87,7 +87,7 @@ class PublicModelsIT {
         return lint.errors().isEmpty() ? "taken" : "valid, but would not run as drawn";
     }
 
-    /** Operaton's own models write its extensions in a namespace that means the same. */
+    /** Rewrites the equivalent extension namespaces that Operaton's own models use. */
     private static byte[] inOurNamespace(byte[] content) {
         return new String(content, StandardCharsets.ISO_8859_1)
                 .replaceAll("http://operaton.org/schema/1.0/bpmn|http://activiti.org/bpmn", Bpmn.EXTENSIONS)

@@ -13,7 +13,7 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
 import org.junit.jupiter.api.Test;
 
-/** What a public service owes its applicants. A line such as {@code start clock clerk} is a way through the process. */
+/** Tests the rules for public services. A line such as {@code start clock clerk} is a path through the process. */
 class ServiceRuleTest {
 
     private static final Work NOTHING = context -> {};

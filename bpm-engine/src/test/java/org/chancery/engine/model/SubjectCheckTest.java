@@ -9,7 +9,7 @@ import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.junit.jupiter.api.Test;
 
-/** Two forms that take in the same field must agree whom it is about, or an erasure would miss one of them. */
+/** Tests that forms with the same input field agree on its data subject; otherwise erasure would miss one. */
 class SubjectCheckTest {
 
     private static byte[] form(String id, String property) {
@@ -39,7 +39,7 @@ class SubjectCheckTest {
                 .isEmpty();
     }
 
-    /** The desk would show the sealed value in the public field, and write it as a variable when the task is done. */
+    /** The task service would show the encrypted value in the public field and store it as a variable on completion. */
     @Test
     void aFieldThatOneFormSealsIsTakenInInClearByNoOther() {
         ModelCheck check = new ModelCheck(Set.of(), Set.of());

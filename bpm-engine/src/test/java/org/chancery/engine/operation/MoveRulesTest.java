@@ -14,7 +14,10 @@ import org.chancery.engine.model.ProcessFile.Flow;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A check with a loop for supplements; then a task beside some work, joined; a notice and a timer on the side. */
+/**
+ * The model has a check with a supplement loop, then a parallel user task and service task that are joined, plus side
+ * branches for a notification and a timer.
+ */
 class MoveRulesTest {
 
     private static final String STEPS = "start:START check:WORK complete:CHOICE supplement:TASK fork:PARALLEL"
@@ -39,7 +42,7 @@ class MoveRulesTest {
                         .toList());
     }
 
-    /** The case has been everywhere before, so that having been there allows nothing by itself. */
+    /** Every step is marked as visited, to show that this alone permits no move. */
     @ParameterizedTest(name = "at {0}: cancel {1}, begin {2}: {3}")
     @CsvSource(delimiter = '|', textBlock = """
             check              | check              | complete   | allowed

@@ -94,7 +94,7 @@ class RegisterTablesTest {
         }
     }
 
-    /** H2 ends such a wait; PostgreSQL does not. */
+    /** H2 times out such a lock wait; PostgreSQL does not. */
     @Test
     @Tag(EachDatabase.H2_ONLY)
     void whoWaitedTooLongForACounterMayTryAgain() throws SQLException {
@@ -112,7 +112,7 @@ class RegisterTablesTest {
         }
     }
 
-    /** From here on the late one has looked the key up, found nothing and is about to write it. */
+    /** Waits until the second transaction has found no key and started its insert. */
     private void awaitEntering() throws SQLException, InterruptedException {
         long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
         try (Connection beside = open();

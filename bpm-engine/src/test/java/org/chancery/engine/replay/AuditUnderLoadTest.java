@@ -17,11 +17,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A commit that hangs while others go by is no tampering, and hides none. */
+/** Tests that a stalled commit overtaken by others is not reported as tampering and hides none. */
 @EachDatabase
 class AuditUnderLoadTest {
 
-    /** One more than a stopped database is allowed. */
+    /** One more than the limit for an offline database. */
     private static final int OTHERS = 1_001;
 
     private final InMemoryLedger ledger = new InMemoryLedger();
@@ -56,7 +56,7 @@ class AuditUnderLoadTest {
         }
     }
 
-    /** One leaf: a row of its own. */
+    /** Inserts one row, which appends one leaf. */
     private void note(String name) {
         try (Connection connection = node.gated.getConnection();
                 PreparedStatement insert = connection.prepareStatement(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What public records tell of a decision: nothing from which a withheld fact would follow. */
+/** Tests that a decision's public record reveals nothing from which a withheld fact can be inferred. */
 class DecisionRecordsTest {
 
     private static final String PROCESS = """

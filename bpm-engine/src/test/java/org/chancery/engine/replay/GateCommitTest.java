@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.task.Task;
 
-/** The gate's promises for a commit: I1, and refusals that leave nothing behind. */
+/** Tests the commit gate's guarantees: I1, and that a rejected commit leaves no changes. */
 @EachDatabase
 @Tag(EachDatabase.BOTH_IN_FAST_TIER)
 class GateCommitTest extends OneNode {
@@ -67,7 +67,9 @@ class GateCommitTest extends OneNode {
         databaseEqualsLedger();
     }
 
-    /** An act that was taken to the next leader, while this one stood still: its record says what was changed there. */
+    /**
+     * The command was retried on the next leader while this one was paused, so the record holds that leader's changes.
+     */
     @Test
     void aRefusedCommitIsRolledBackBeforeTheConnectionIsReused() throws Exception {
         try (Connection connection = node.gated.getConnection()) {
@@ -270,9 +272,9 @@ class GateCommitTest extends OneNode {
         }
     }
 
-    /** The database takes the blank before a number, the record's image does not: the row is changed by then. */
+    /** The database accepts a space before a number but the row image does not, so capture fails after the update. */
     @Test
-    @Tag(EachDatabase.H2_ONLY) // PostgreSQL takes no text for a number
+    @Tag(EachDatabase.H2_ONLY) // PostgreSQL does not convert text to a number
     void whatFailsAfterItsStatementRanIsNotCommitted() throws Exception {
         try (Connection connection = node.gated.getConnection()) {
             connection.setAutoCommit(false);

@@ -18,7 +18,7 @@ import org.chancery.engine.trial.InMemoryLedger.Fault;
 import org.chancery.ledger.Entry;
 import org.junit.jupiter.api.Test;
 
-/** What replay and audit make of a ledger: unknown outcomes, one moment while work goes on, what does not fit. */
+/** Tests replay and audit with unknown outcomes, concurrent writes and a divergent database. */
 @EachDatabase
 class GateReplayTest extends OneNode {
 
@@ -64,7 +64,7 @@ class GateReplayTest extends OneNode {
             long seen = -1;
             for (int i = 0; i < 4; i++) {
                 long before = begun.get();
-                // of the first one the last audit may have seen the leaf
+                // the previous audit may already have seen the first one's leaf
                 await("work goes on", () -> begun.get() > before + 1);
                 AuditReport report = new AuditRun(ledger, null).of(node.database);
                 assertThat(report.differences()).isEmpty();

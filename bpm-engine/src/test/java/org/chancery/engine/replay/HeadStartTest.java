@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database that lacks most leaves is filled with rows, and what is left is replayed: the same as a replay of all. */
+/** Tests that bulk-loading a lagging database and replaying the tail gives the same rows as a full replay. */
 @EachDatabase
 class HeadStartTest {
 
@@ -61,7 +61,7 @@ class HeadStartTest {
     @BeforeEach
     void workOfAWhile() throws Exception {
         node = new TestNode(ledger, TestNode.emptyDatabase(), RandomRows.TABLES);
-        // rows that need others: a deployment, its files, a case, its tasks
+        // rows with foreign keys: a deployment, its files, a case and its tasks
         node.engine
                 .getRepositoryService()
                 .createDeployment()
@@ -100,12 +100,16 @@ class HeadStartTest {
         }
     }
 
-    /** Another node, or this one after its database was lost; brought to the ledger's head. @return leaves it was given */
+    /**
+     * Brings a new database up to the ledger head, as on a new node or after database loss.
+     *
+     * @return the number of leaves that needed no replay
+     */
     private long start(Path kept) throws Exception {
         return start(kept, 0);
     }
 
-    /** @param held leaves that its database has already */
+    /** @param held the number of leaves already in the database */
     private long start(Path kept, long held) throws Exception {
         try (HikariDataSource empty = TestNode.emptyDatabase()) {
             Gate gate = new Genesis(new SchemaScripts(RandomRows.TABLES))
@@ -142,7 +146,7 @@ class HeadStartTest {
                 .isZero();
     }
 
-    /** It lacks so much that it is faster to begin anew than to replay the rest. */
+    /** The database is so far behind that reloading it is faster than replaying. */
     @Test
     void aDatabaseThatStoodStillForLongIsFilledAnew() throws Exception {
         long before = ledger.head().size();
@@ -156,7 +160,7 @@ class HeadStartTest {
         assertThat(start(folder, saved - 10)).as("it lacks little").isEqualTo(saved - 10);
     }
 
-    /** Somebody named the wrong database; the keeper refuses it. */
+    /** The wrong database was configured; the recovery coordinator rejects it. */
     @Test
     void theDatabaseOfAnotherLedgerIsLeftAsItIs() throws Exception {
         work(60);
@@ -172,7 +176,7 @@ class HeadStartTest {
         }
     }
 
-    /** The state goes on and is saved many times while its snapshot is written. */
+    /** Writes a snapshot of a state that has since advanced and been saved many times. */
     private StateHash snapshot() throws Exception {
         work(EVERY + 10);
         try (LedgerState state = state(Optional.of(folder.resolve("of-another.mv.db")))) {
@@ -235,7 +239,7 @@ class HeadStartTest {
         assertThat(start(folder)).isEqualTo(state.size());
     }
 
-    /** A node that is killed while it writes leaves no file that anybody would take. */
+    /** A node killed while writing must leave no file that passes for a snapshot. */
     @Test
     void anUnfinishedOneIsNone() throws Exception {
         snapshot();
@@ -248,7 +252,7 @@ class HeadStartTest {
         assertThat(snapshots.sizes()).hasSize(1);
     }
 
-    /** {@code voter-1} leads, {@code node} did. */
+    /** {@code voter-1} is the leader and {@code node} the former leader. */
     private final class Three extends TrialRoster {
 
         private Three(String self) {
@@ -262,7 +266,7 @@ class HeadStartTest {
                     .toList();
         }
 
-        /** Has a snapshot, and hands it out. */
+        /** Writes a snapshot and serves it to peers. */
         private void offer(long size, FrozenState state) throws IOException {
             SnapshotFolder own = SnapshotFolder.in(folder.resolve(self()));
             own.add(size, file -> SnapshotFile.write(file, state, ledger.cipher(), nanos -> {}));
@@ -270,7 +274,7 @@ class HeadStartTest {
         }
     }
 
-    /** Who leads for a while can tell the ledger of a state that is none, and have its rows ready for a new node. */
+    /** A temporary leader could record a forged state hash and serve matching rows to a new node. */
     @Test
     void whoToldTheLedgerOfAStateIsNotItsWitness() throws Exception {
         long size = 2 * EVERY;
@@ -294,7 +298,7 @@ class HeadStartTest {
         assertThat(start(folder.resolve("new"))).isZero();
     }
 
-    /** Whatever a file makes happen: the next start must not meet it again. */
+    /** A snapshot that causes any failure must not be tried again at the next start. */
     @Test
     void oneWithARowThatHasNoKeyIsDeleted() throws Exception {
         StateHash state = snapshot();
@@ -323,7 +327,7 @@ class HeadStartTest {
         assertThat(SnapshotFolder.in(folder).sizes()).isEmpty();
     }
 
-    /** As after a start that ended while the marks came. */
+    /** Simulates a start that was interrupted while loading the leaf markers. */
     @Test
     void aDatabaseWithoutTheFirstMarkBeginsAnew() throws Exception {
         try (HikariDataSource half = TestNode.emptyDatabase()) {
@@ -344,7 +348,7 @@ class HeadStartTest {
         }
     }
 
-    /** On a busy ledger, what was offered first is gone before it can be fetched. */
+    /** On a busy ledger, the first snapshot offered may be deleted before it is fetched. */
     @Test
     void membersAreAskedAgainForNewerOnes() throws Exception {
         work(2 * EVERY);

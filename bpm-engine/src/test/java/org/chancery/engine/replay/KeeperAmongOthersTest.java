@@ -20,7 +20,7 @@ import org.chancery.engine.trial.TrialLine;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 
-/** What three real nodes show only by chance: a ledger that comes back slowly, a lead that nobody sound takes. */
+/** Tests states that a real cluster reaches only by chance: slow ledger catch-up, and no healthy candidate. */
 class KeeperAmongOthersTest extends OneNode {
 
     private static final long QUIET_MILLIS = 20_000;
@@ -32,7 +32,7 @@ class KeeperAmongOthersTest extends OneNode {
         node.keeper.close();
         InMemoryLedger refilled = new InMemoryLedger();
         refilled.members(new TrialLine("voter-2", answerers));
-        refilled.quorum(false); // as for any follower, there is no term to write in
+        refilled.quorum(false); // like any follower, it has no writable term
         Gate gate = new Genesis(new SchemaScripts(List.of()))
                 .prepare("node", node.database, refilled, Clock.systemUTC(), GateSteps.NONE, QUIET_MILLIS);
         try (Keeper keeper = new Keeper(gate, refilled, node.database)) {
@@ -60,9 +60,9 @@ class KeeperAmongOthersTest extends OneNode {
         awaitOpen();
     }
 
-    /** Or the lead would stay with one that refuses for everybody. */
+    /** Otherwise leadership would stay with a node that rejects every request. */
     @Test
-    @SuppressWarnings("try") // they work on threads of their own
+    @SuppressWarnings("try") // the monitors run on their own threads
     void aNodeWhoseRowsDifferMayLeadOnceTheSoundOneCannotAct() throws Exception {
         Member differing = new Member("voter-1");
         Member sound = new Member("voter-2");
@@ -75,7 +75,7 @@ class KeeperAmongOthersTest extends OneNode {
         }
     }
 
-    /** As with a disk that crawls: its heartbeats go on, so no election would come. */
+    /** Simulates a very slow disk: heartbeats continue, so no election would be triggered. */
     @Test
     void aLeaderThatGetsNothingRecordedLeavesTheLeadUntilItDoes() throws Exception {
         Member slow = new Member("voter-1");
@@ -91,7 +91,7 @@ class KeeperAmongOthersTest extends OneNode {
         await("it may lead", slow.mayLead::get);
     }
 
-    /** One of three voters, of which the third never answers. */
+    /** One of three voters; the third never responds. */
     private final class Member extends TrialRoster {
         final AtomicBoolean mayLead = new AtomicBoolean();
         final Lead lead;

@@ -34,11 +34,11 @@ import org.chancery.ledger.Members;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** When the gate closes and opens: terms, fences, a lost quorum, and jobs that were locked meanwhile. */
+/** Tests closing and reopening the gate: term changes, fencing, quorum loss and stale job locks. */
 @EachDatabase
 class KeeperTest extends OneNode {
 
-    /** How long a start waits while nothing moves. */
+    /** Startup timeout when no progress is made. */
     private static final long QUIET_MILLIS = 20_000;
 
     @Test
@@ -70,7 +70,7 @@ class KeeperTest extends OneNode {
         databaseEqualsLedger();
     }
 
-    /** What the first statement saw may be stale after a reopening, even if all changes are made later. */
+    /** Data read by the first statement may be stale after a reopening, even if all changes are made later. */
     @Test
     void aTransactionThatSpansAReopeningIsRefusedAndItsRetryCommits() throws Exception {
         String query = "select VALUE_ from ACT_GE_PROPERTY";
@@ -132,7 +132,7 @@ class KeeperTest extends OneNode {
         }
     }
 
-    /** A start waits for the first opening only: the locks are released through the gate, which may take its time. */
+    /** Startup waits only for the gate to open. Locks are released through the gate, which may be slow. */
     @Test
     void theNodeIsOpenBeforeTheJobLocksOfItsPredecessorAreReleased() throws Exception {
         begin();
@@ -183,7 +183,7 @@ class KeeperTest extends OneNode {
         }
     }
 
-    /** The first look may have begun before the call; the second one has not, and the third shows that it is over. */
+    /** Waits for three polls: the first may predate this call, and the third shows that the second has finished. */
     private static void keeperLooksTwice(InMemoryLedger ledger) throws Exception {
         long before = ledger.termsAsked();
         await("the keeper looks", () -> ledger.termsAsked() > before + 2);
@@ -196,7 +196,7 @@ class KeeperTest extends OneNode {
         ledger.quorum(true);
     }
 
-    /** Somebody else's record that no key here opens: nothing behind it can be applied. */
+    /** Appends another node's record that no local key can decrypt, so no later record can be applied. */
     @Test
     void whatStopsReplayForGoodIsSaidAndIsNoCatchingUp() throws Exception {
         ledger.fail(Fault.LOST_ANSWER, 1);
@@ -214,7 +214,7 @@ class KeeperTest extends OneNode {
         }
     }
 
-    /** Nothing that it is asked for can be done there: another node has to lead. */
+    /** The node cannot execute any command, so another node must lead. */
     @Test
     void aNodeWhoseReplayStoppedGivesTheLeadForGood() throws Exception {
         AtomicBoolean mayLead = new AtomicBoolean();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the ledger's leaves alone give, held against the rows of databases. */
+/** Compares the state derived from the ledger alone with database rows. */
 class LedgerStateTest {
 
     private final InMemoryLedger ledger = new InMemoryLedger();
@@ -46,7 +46,7 @@ class LedgerStateTest {
         }
     }
 
-    /** The hash of a database's rows, read one by one. */
+    /** Hashes a database's rows by reading them one by one. */
     private static StateHash read(HikariDataSource database, Gate gate) throws SQLException {
         TreeMap<String, String> hashes = new TreeMap<>();
         try (Connection connection = database.getConnection()) {
@@ -106,7 +106,7 @@ class LedgerStateTest {
                 for (int i = 0; i < 30; i++) {
                     rows.transaction(node.gated);
                 }
-                state.to(ledger.head().size()); // and is killed before it saves again
+                state.to(ledger.head().size()); // simulates a kill before the next save
             }
             StateHash all;
             try (LedgerState state = state(node.database, node.gate, Optional.of(file))) {
@@ -125,7 +125,7 @@ class LedgerStateTest {
         }
     }
 
-    /** Who was shut out when the group's key was renewed still has the old one. */
+    /** A member removed at group key rotation still has the old key. */
     @Test
     void aFileThatWasSealedUnderAnOldKeyIsNotBelieved() throws Exception {
         Path file = folder.resolve("state.mv.db");
@@ -166,7 +166,7 @@ class LedgerStateTest {
         }
     }
 
-    /** Somebody who can write the file removes a row from it. */
+    /** Removes a row from the file, as an attacker with write access could. */
     private static void alter(Path file) {
         try (MVStore store = MVStore.open(file.toString())) {
             MVMap<byte[], byte[]> rows = store.openMap(

@@ -16,7 +16,7 @@ import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A database that could not be prepared is not left open, neither the first one nor the one made after it. */
+/** Tests that a database is closed if preparing it fails, on both the first attempt and the retry. */
 class NodeDatabaseTest {
 
     @TempDir
@@ -50,7 +50,7 @@ class NodeDatabaseTest {
         assertThat(opened).hasSize(2).allMatch(HikariDataSource::isClosed);
     }
 
-    /** Who reads while a node stops would otherwise keep the file open, and the next start could not have it. */
+    /** Otherwise a reader would keep the file open after shutdown and block the next start. */
     @Test
     void whoeverReadsStillIsWaitedFor() throws Exception {
         EngineConfig.Database.H2 where = new EngineConfig.Database.H2(folder);

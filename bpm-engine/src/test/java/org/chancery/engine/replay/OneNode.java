@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.operaton.bpm.engine.repository.Deployment;
 
-/** A node with the branching process, for tests of the gate and of what keeps it. */
+/** A node with the branching process deployed, for commit gate and recovery tests. */
 abstract class OneNode {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -20,7 +20,7 @@ import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A PostgreSQL database that cannot serve a node is refused in words that say why and what to do. */
+/** Tests that an unsuitable PostgreSQL database is rejected with the reason and a remedy. */
 @Requires(Tool.POSTGRESQL)
 @Tag(Suite.POSTGRES)
 class PostgresDemandsIT {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.runtime.Job;
 import org.operaton.bpm.engine.task.Task;
 
-/** The same capture and replay on PostgreSQL: genesis, a process, a second database, the audit. */
+/** Tests capture and replay on PostgreSQL: genesis, a process, a second database and the audit. */
 @Requires(Tool.POSTGRESQL)
 @Tag(Suite.POSTGRES)
 class PostgresIT {
@@ -88,7 +88,7 @@ class PostgresIT {
         }
     }
 
-    /** The server ends the sessions of a node a moment after the node has stopped. */
+    /** The server ends a node's sessions shortly after the node stops. */
     @Test
     void whoAuditsWaitsForTheSessionOfANodeThatIsEnding() throws Exception {
         try (PostgresServer server = new PostgresServer();
@@ -119,7 +119,7 @@ class PostgresIT {
         }
     }
 
-    /** As a running node does it all the time. */
+    /** Runs one integrity scan, as a running node does continuously. */
     private static Found compared(TestNode node, InMemoryLedger ledger) throws Exception {
         List<Table> marks;
         try (Connection connection = node.database.getConnection()) {
@@ -137,7 +137,7 @@ class PostgresIT {
         }
     }
 
-    /** Of the second database, which no engine uses: as replayed, edited, with a table that cannot be read, and gone. */
+    /** Audits the unused second database: as replayed, edited, with an unreadable table, and missing. */
     private static void audited(PostgresServer server, InMemoryLedger ledger) throws Exception {
         EngineConfig.Database second =
                 new EngineConfig.Database.Postgres(server.url("second"), PostgresServer.USER, "");

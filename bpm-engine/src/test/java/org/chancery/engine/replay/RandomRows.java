@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.chancery.engine.gate.GatedDataSource;
 
-/** Random changes of every shape and type in one table. */
+/** Makes random changes to one table, covering every statement shape and column type. */
 final class RandomRows {
 
     static final List<String> TABLES = List.of("create table CH_ANY (ID_ varchar(64) not null, N_ bigint,"
@@ -26,7 +26,7 @@ final class RandomRows {
         this.random = random;
     }
 
-    /** One transaction, committed or not. */
+    /** Runs one transaction, which may be rolled back. */
     void transaction(GatedDataSource gated) throws SQLException {
         try (Connection connection = gated.getConnection()) {
             connection.setAutoCommit(random.nextInt(5) == 0);
@@ -43,7 +43,7 @@ final class RandomRows {
                 }
             } catch (SQLException e) {
                 if (!String.valueOf(e.getSQLState()).startsWith("23")) {
-                    throw e; // not a key that is there already
+                    throw e; // not a duplicate key
                 }
                 if (!connection.getAutoCommit()) {
                     connection.rollback();

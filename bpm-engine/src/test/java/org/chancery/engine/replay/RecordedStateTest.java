@@ -10,14 +10,14 @@ import org.chancery.ledger.Entry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A node that starts waits for what the ledger tells of a state, and not for ever. */
+/** Tests that a starting node waits only a bounded time for a recorded state hash. */
 class RecordedStateTest {
 
     private static final long NEVER_REACHED = 999_999_999_999_990_000L;
 
     private final InMemoryLedger ledger = new InMemoryLedger();
 
-    /** A lost quorum, or a member that speaks of a state which cannot be. */
+    /** Happens after quorum loss, or when a member offers a state that cannot exist. */
     @Test
     @Timeout(60)
     void itWaitsNoMoreForACopyThatStandsStill() throws Exception {

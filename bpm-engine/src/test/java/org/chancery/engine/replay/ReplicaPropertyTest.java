@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random changes of every shape and type, on a gated database: a replica built from the images has equal rows. Where the
- * run is for PostgreSQL, the replica of one product is the other.
+ * Tests that after random changes of every shape and type, a replica built from the row images has equal rows. In
+ * PostgreSQL runs, H2 and PostgreSQL each replicate the other.
  */
 @EachDatabase
 class ReplicaPropertyTest {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Rounds over a database in which others write all the time, and whose commits overtake each other. */
+/** Tests integrity scans under concurrent writes whose commits complete out of order. */
 @EachDatabase
 class RowRoundTest {
 
@@ -57,8 +57,9 @@ class RowRoundTest {
     }
 
     /**
-     * Some commits hang behind their leaf while others go by. The delays also limit the write rate: each round has to
-     * replay what was written meanwhile, and takes seconds if the writers use all of the CPU.
+     * Delays some database commits after their leaf is appended, so that others overtake them. The delays also limit
+     * the write rate: each scan has to replay what was written meanwhile, and takes seconds if the writers use all of
+     * the CPU.
      */
     private void at(GateSteps.Step step, Entry record) {
         if (slow && step == GateSteps.Step.BEFORE_COMMIT) {
@@ -86,7 +87,7 @@ class RowRoundTest {
                 written.incrementAndGet();
             } catch (SQLException e) {
                 if (!String.valueOf(e.getSQLState()).startsWith("40")
-                        && !String.valueOf(e.getSQLState()).startsWith("HY")) { // they lock each other out
+                        && !String.valueOf(e.getSQLState()).startsWith("HY")) { // deadlocks and lock timeouts are expected
                     failed.add(e);
                     return;
                 }
@@ -123,7 +124,7 @@ class RowRoundTest {
         System.out.println(ROUNDS + " rounds beside " + written + " transactions");
     }
 
-    /** 65,536 copies add nothing to sums of 16 bits. */
+    /** 65,536 copies leave 16-bit sums unchanged. */
     @Test
     void copiesOfARowAreFoundHoweverManyTheyAre() throws Exception {
         run(node.gated, "insert into CH_ANY (ID_, N_) values ('a', 1)");

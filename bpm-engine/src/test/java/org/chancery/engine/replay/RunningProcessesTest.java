@@ -23,7 +23,7 @@ import org.operaton.bpm.engine.runtime.Job;
 import org.operaton.bpm.engine.runtime.ProcessInstance;
 import org.operaton.bpm.engine.task.Task;
 
-/** Real processes on a gated engine: what the ledger holds of them, and that it suffices to rebuild every row. */
+/** Tests the records of real processes on a gated engine, and that they suffice to rebuild every row. */
 @EachDatabase
 class RunningProcessesTest {
 
@@ -63,7 +63,7 @@ class RunningProcessesTest {
     }
 
     private HikariDataSource replica() throws Exception {
-        HikariDataSource replica = H2Pool.scratch(); // also of a node on PostgreSQL
+        HikariDataSource replica = H2Pool.scratch(); // H2 even if the node uses PostgreSQL
         Gate gate =
                 new Genesis(new SchemaScripts()).prepare("copy", replica, ledger, Clock.systemUTC(), GateSteps.NONE, 0);
         new LeafReplay(ledger, replica, gate.schema(), gate.held())
@@ -147,7 +147,7 @@ class RunningProcessesTest {
                         .distinct())
                 .hasSize(1);
         String all = transitions.toString();
-        // not within a hash, where any three letters may stand
+        // ignore matches inside hashes, which may contain any three characters
         assertThat(all).doesNotContainPattern("(?<![\\w-])p-1(?![\\w-])").doesNotContain("\"done\"");
     }
 }

@@ -13,7 +13,7 @@ import org.chancery.engine.TimerSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The comparison goes on whatever becomes of its own file. */
+/** Tests that the scanner keeps running after its state file fails. */
 @EachDatabase
 class SelfCheckTest extends OneNode {
 
@@ -22,7 +22,7 @@ class SelfCheckTest extends OneNode {
     @TempDir
     private Path folder;
 
-    /** The storage engine closes its file for good when it cannot write it. */
+    /** The storage engine closes its file permanently after a write failure. */
     @Test
     void aFileThatWasClosedIsOpenedAgain() throws Exception {
         Optional<Path> file = Optional.of(folder.resolve("state.mv.db"));

@@ -22,7 +22,7 @@ import org.chancery.ledger.Ledger;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** A bare process engine on a gated database, without the faces above it. */
+/** A plain process engine on a gated database, without the service layer. */
 public final class TestNode implements AutoCloseable {
 
     private static final long PATIENCE_MILLIS = 60_000;
@@ -41,12 +41,12 @@ public final class TestNode implements AutoCloseable {
         this(ledger, database, List.of());
     }
 
-    /** @param steps told where each commit stands */
+    /** @param steps notified at each stage of a commit */
     TestNode(Ledger ledger, HikariDataSource database, GateSteps steps) throws Exception {
         this(ledger, database, List.of(), Duration.ofSeconds(1), steps);
     }
 
-    /** The same with further tables. */
+    /** Creates a node with failpoints and additional tables. */
     TestNode(Ledger ledger, HikariDataSource database, List<String> moreTables, GateSteps steps) throws Exception {
         this(ledger, database, moreTables, Duration.ofSeconds(1), steps);
     }
@@ -55,7 +55,7 @@ public final class TestNode implements AutoCloseable {
         this(ledger, database, moreTables, Duration.ofSeconds(1));
     }
 
-    /** @param late how long the ledger may not be writable before the open gate closes */
+    /** @param late how long the ledger may be unwritable before the gate closes */
     TestNode(Ledger ledger, HikariDataSource database, List<String> moreTables, Duration late) throws Exception {
         this(ledger, database, moreTables, late, GateSteps.NONE);
     }
@@ -65,7 +65,7 @@ public final class TestNode implements AutoCloseable {
         this(ledger, database, moreTables, late, steps, Clock.systemUTC());
     }
 
-    /** @param clock other than the system's, it holds for all engines in this JVM until one with the system's begins */
+    /** @param clock a custom clock applies to all engines in this JVM until one starts with the system clock */
     public TestNode(Ledger ledger, HikariDataSource database, Clock clock) throws Exception {
         this(ledger, database, List.of(), Duration.ofSeconds(1), GateSteps.NONE, clock);
     }
@@ -105,17 +105,17 @@ public final class TestNode implements AutoCloseable {
         transactions = new Transactions(configuration);
     }
 
-    /** An empty database of the product that this run of tests is for. */
+    /** Returns an empty database of the type selected for this test run. */
     public static HikariDataSource emptyDatabase() {
         return TrialDatabase.POSTGRES ? NodeDatabase.open(TrialDatabase.empty()) : H2Pool.scratch();
     }
 
-    /** Like {@link #emptyDatabase}, but copied from the schema template on PostgreSQL. Not for further tables. */
+    /** Like {@link #emptyDatabase}, but copied from the schema template on PostgreSQL. Allows no extra tables. */
     public static HikariDataSource newDatabase() {
         return TrialDatabase.POSTGRES ? NodeDatabase.open(TrialDatabase.withSchema()) : H2Pool.scratch();
     }
 
-    /** Every row of every gated table: table, then key, then values as text. */
+    /** Returns all rows of all gated tables as text, by table and key. */
     public static Map<String, Map<String, String>> rows(HikariDataSource database, Gate gate) throws SQLException {
         Map<String, Map<String, String>> all = new TreeMap<>();
         try (Connection connection = database.getConnection()) {

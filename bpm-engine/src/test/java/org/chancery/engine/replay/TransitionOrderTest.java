@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.delegate.JavaDelegate;
 import org.operaton.bpm.engine.impl.util.ClockUtil;
 
-/** A record's transitions stand in the order in which they happened, each value with a commitment of its own. */
+/** Tests that a record lists transitions in execution order, with a separate commitment for each value. */
 class TransitionOrderTest {
 
     private static final Instant BEGIN = Instant.parse("2026-11-23T01:00:00Z");

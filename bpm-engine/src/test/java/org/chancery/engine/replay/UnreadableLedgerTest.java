@@ -25,7 +25,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 
-/** Replay of a ledger that this node cannot read: it stops, names the leaf, and holds no more than it must. */
+/** Tests that replay of an unreadable ledger stops, reports the leaf and uses bounded memory. */
 @EachDatabase
 class UnreadableLedgerTest {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Deployment over Operaton's REST API: the one way in for models, and only for those that pass the guard. */
+/** Tests deployment through Operaton's REST API, which accepts only models that pass the guard. */
 @EachDatabase
 class DeploymentRestTest {
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Operaton's REST API over HTTP, as workers and tools call it. */
+/** Tests Operaton's REST API over HTTP, as workers and tools call it. */
 @EachDatabase
 class EngineRestTest {
 
@@ -66,7 +66,7 @@ class EngineRestTest {
         JsonNode instance = json(
                 call("admin", "GET", "/process-instance/" + first.path("id").asText(), ""));
         assertThat(instance.path("businessKey")).isEqualTo(first.path("businessKey"));
-        // personal fields did not become variables on this way in either
+        // personal fields do not become variables through this entry point either
         JsonNode variables = json(
                 call("admin", "GET", "/process-instance/" + first.path("id").asText() + "/variables", ""));
         assertThat(variables.has("company")).isTrue();

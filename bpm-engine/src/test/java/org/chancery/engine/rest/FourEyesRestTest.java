@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first actor is refused at the REST address, as a clerk and as a worker; and a worker is one of the staff. */
+/** Tests that the REST API rejects the first actor as both clerk and worker, and applies staff rules to workers. */
 class FourEyesRestTest {
 
     private static final String LOCK = "{\"workerId\":\"w\",\"lockDuration\":600000}";
@@ -78,7 +78,7 @@ class FourEyesRestTest {
         String number = approvedBy(ALMIGHTY, "6501");
         String work = "/external-task/" + office.work(number);
         refused("almighty", work + "/lock", LOCK);
-        locksFor("p-almighty", number); // as if before the approval
+        locksFor("p-almighty", number); // as if locked before the approval
         refused("almighty", work + "/complete", "{\"workerId\":\"w\"}");
         refused("almighty", work + "/bpmnError", "{\"workerId\":\"w\",\"errorCode\":\"unpaid\"}");
         refused("almighty", work + "/failure", "{\"workerId\":\"w\",\"retries\":0}");
@@ -92,7 +92,7 @@ class FourEyesRestTest {
 
     @Test
     void aWorkerFetchesOnlyWhatItsPositionAndFourEyesLeaveIt() throws Exception {
-        fetched("cashier", 100); // what other tests left
+        fetched("cashier", 100); // drain tasks left by other tests
         office.duties.saveDepartment(ADMIN, new Department("north", "amr", "北区分局", Set.of("6501")));
         office.duties.savePosition(ADMIN, new Position("till", "north", "出纳", Set.of("amr-worker"), Set.of()));
         office.duties.savePosition(ADMIN, new Position("desk", "north", "登记岗", Set.of("amr"), Set.of()));
@@ -134,7 +134,7 @@ class FourEyesRestTest {
         office.node.processEngine().getExternalTaskService().lock(office.work(number), person + "/w", 600_000);
     }
 
-    /** Numbers of the cases, oldest first. */
+    /** Returns the case numbers of the locked tasks, oldest first. */
     private static List<String> fetched(String user, int most) throws Exception {
         HttpResponse<String> answer = server.call(user, "POST", "/external-task/fetchAndLock", FETCH.formatted(most));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);

@@ -30,7 +30,7 @@ import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 import org.operaton.bpm.engine.runtime.Job;
 
-/** The REST address of a whole node: its writes pass the gate, and nobody's words or hands go round it. */
+/** Tests a full node's REST endpoint: writes pass the commit gate, and clients cannot bypass its restrictions. */
 @EachDatabase
 class GatedRestTest {
 
@@ -56,7 +56,7 @@ class GatedRestTest {
         node.close();
     }
 
-    /** What is kept of a failure instead of the worker's words, whatever way it came in. */
+    /** Stored instead of the worker's error message, for every entry point. */
     private static final String WITHHELD = "work-failed: reported by its worker, whose log holds the cause";
 
     @Test
@@ -278,7 +278,7 @@ class GatedRestTest {
                 .isNotEqualTo(reason);
     }
 
-    /** A case that waits for its worker. */
+    /** Starts a case and advances it to the external task. */
     private static String paying() {
         String number = Errand.file(node, "P30D");
         node.tasks().complete(BareEngine.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));

@@ -22,15 +22,15 @@ import org.operaton.bpm.engine.rest.impl.FetchAndLockContextListener;
 import org.operaton.bpm.engine.rest.impl.OperatonRestResources;
 import org.operaton.bpm.engine.rest.spi.ProcessEngineProvider;
 
-/** Operaton and its REST API as they come, in a process that has none of this module's own classes. */
+/** Runs unmodified Operaton and its REST API in a process without this module's production classes. */
 public final class PlainOperaton implements ProcessEngineProvider {
 
-    /** The file in its folder that tells its port, once it serves. */
+    /** Name of the file that holds the port once the server is ready. */
     static final String PORT = "port";
 
     /**
-     * @param folder whose folder {@code models} it deploys
-     * @param without the place of the classes that it must not see
+     * @param folder the working directory, whose {@code models} subdirectory is deployed
+     * @param without the class path entry to exclude
      */
     static Process start(Path folder, Path without) throws IOException {
         Path services = Files.createDirectories(folder.resolve("classes/META-INF/services"));
@@ -84,7 +84,7 @@ public final class PlainOperaton implements ProcessEngineProvider {
         Path told = Files.writeString(
                 folder.resolve("told"), String.valueOf(tomcat.getConnector().getLocalPort()));
         Files.move(told, folder.resolve(PORT));
-        System.in.read(); // until the test is gone, however it ends
+        System.in.read(); // blocks until the test process exits, for any reason
         System.exit(0);
     }
 

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One call of {@code calls.txt}, whose head says how they are written.
+ * One call from {@code calls.txt}, whose header explains the format.
  *
- * @param status of plain Operaton
- * @param kept names for later calls, and where their values stand in the answer
- * @param differences the places in which the answers are meant to differ
+ * @param status the status that plain Operaton returns
+ * @param kept names for use in later calls, mapped to JSON pointers into the response
+ * @param differences the locations where the responses are expected to differ
  */
 record RecordedCall(
         String user,

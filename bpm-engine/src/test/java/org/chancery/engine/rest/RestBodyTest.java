@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RestBodyTest {
 
-    /** The engine tells a list that was emptied from one that was not sent. */
+    /** The engine distinguishes an emptied list from an omitted one. */
     @Test
     void anEmptyListIsSentAsOneAndWhatIsMissingIsNot() throws Exception {
         RestBody body = new RestBody(new ObjectMapper().readTree("""

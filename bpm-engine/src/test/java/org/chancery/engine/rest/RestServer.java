@@ -28,15 +28,15 @@ import org.chancery.engine.DutyOffice;
 import org.chancery.engine.casework.BareEngine;
 import org.chancery.engine.identity.Acting;
 
-/** Operaton's REST API on a free port, and a client for it; a header stands for the log-in. */
+/** Operaton's REST API on a free port, with a client. A request header replaces authentication. */
 final class RestServer implements AutoCloseable {
 
     static final Actor WORKER = new Actor("p-worker", "it", Set.of(Role.CLERK), Set.of("it-worker"));
     static final Actor RIVAL = new Actor("p-rival", "it", Set.of(Role.CLERK), Set.of("it-worker"));
 
-    /** Works for another organisation. */
+    /** A worker of another organisation. */
     private static final Actor TAX_WORKER = new Actor("p-tax-worker", "tax", Set.of(Role.CLERK), Set.of("tax-worker"));
-    /** Was lent to the workers of an organisation that it does not act for. */
+    /** A member of the worker group of an organisation other than its own. */
     private static final Actor LENT = new Actor("p-lent", "tax", Set.of(Role.CLERK), Set.of("it-worker", "worker"));
 
     private static final Map<String, Actor> ACTORS = Map.ofEntries(
@@ -89,7 +89,7 @@ final class RestServer implements AutoCloseable {
         context.addFilterMap(mapping);
     }
 
-    /** Stands for the console's security: names the actor. */
+    /** Replaces the console's security filter by setting the actor from a header. */
     private static Filter security() {
         return (request, response, chain) -> {
             Actor actor = ACTORS.get(((HttpServletRequest) request).getHeader("X-Test-User"));

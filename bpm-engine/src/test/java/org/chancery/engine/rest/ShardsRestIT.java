@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A case of a further shard from its filing to its worker, through REST alone. */
+/** Tests a case in an additional shard over REST, from submission to its external task. */
 @Tag(Suite.CLUSTER)
 class ShardsRestIT {
 
@@ -80,7 +80,7 @@ class ShardsRestIT {
         return new RestServer(rest.servlet(), rest.filter(), rest.listener(), folder);
     }
 
-    /** Again where the answer says so: each of these calls may be repeated. */
+    /** Posts the request and retries on 503 and 504; all calls here are safe to repeat. */
     private static HttpResponse<String> post(RestServer server, String user, String path, String body)
             throws Exception {
         HttpRequest.Builder request = server.request(user, path)

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The calls of {@code calls.txt} go to a gated node and to plain Operaton; the answers differ where it says, only. */
+/** Sends {@code calls.txt} to a gated node and to plain Operaton. Responses may differ only where listed. */
 @Tag(Suite.INTEROP)
 class SideBySideTest {
 
@@ -118,14 +118,14 @@ class SideBySideTest {
         return (place + "/").startsWith(meant + "/");
     }
 
-    /** One of the two servers, and the ids that it has drawn. */
+    /** One of the two servers, with the ids it has generated. */
     private record Side(RestServer client, Map<String, String> kept) {
 
         Side(RestServer client) {
             this(client, new HashMap<>());
         }
 
-        /** Each value of the answer by its JSON pointer, and its {@code status} and {@code type}. */
+        /** Returns the response's values by JSON pointer, plus its {@code status} and {@code type}. */
         Map<String, String> answer(RecordedCall call, Function<String, HttpRequest.Builder> to) throws Exception {
             HttpResponse<String> answer = client.send(to.apply(filled(call.path()))
                     .header("Content-Type", "application/json")
@@ -161,7 +161,7 @@ class SideBySideTest {
             }
         }
 
-        /** Ids that were kept must stand in the same places; of the others, and of times, only the form counts. */
+        /** Captured ids must appear in the same positions; other ids and timestamps are compared by format only. */
         private String comparable(String value) {
             String named = value;
             for (Map.Entry<String, String> one : kept.entrySet()) {

@@ -32,7 +32,7 @@ import org.operaton.bpm.engine.HistoryService;
 import org.operaton.bpm.engine.ManagementService;
 import org.operaton.bpm.engine.ProcessEngine;
 
-/** What workers report of external tasks is told by records, and nothing of its text is kept. */
+/** Tests that workers' reports on external tasks are recorded without any of their text. */
 @EachDatabase
 class WorkerReportsTest {
 
@@ -93,7 +93,7 @@ class WorkerReportsTest {
         engine.close();
     }
 
-    /** The worker takes the task and reports that it failed; the text quotes a citizen. */
+    /** Locks the task and reports a failure whose text contains a citizen id. */
     private String fail(int retries) throws Exception {
         HttpResponse<String> fetched = server.call(
                 "worker",
@@ -111,7 +111,7 @@ class WorkerReportsTest {
         return id;
     }
 
-    /** The transitions of the newest record: type, element, attempts left. */
+    /** Returns the type, element and remaining retries of each transition in the newest record. */
     private List<String> told() throws Exception {
         JsonNode record = new ObjectMapper()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart());

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.operaton.bpm.engine.externaltask.ExternalTask;
 
-/** A worker outside gets the work of its own organisation, and of a case what the model hands out with it. */
+/** Tests that an external worker gets only its organisation's tasks and the variables the model lists. */
 @EachDatabase
 class WorkerTopicsTest {
 
@@ -138,7 +138,7 @@ class WorkerTopicsTest {
         assertThat(work(number).getWorkerId()).isNull();
     }
 
-    /** Asking for work of one value after another would tell the value, whatever is handed out. */
+    /** Filtering by one value after another would reveal the value, even if it is never returned. */
     @ParameterizedTest
     @ValueSource(
             strings = {"\"processVariables\":{\"verdict\":\"grant\"},", "\"deserializeValues\":true,", "\"note\":1,"})
@@ -194,7 +194,7 @@ class WorkerTopicsTest {
                 .singleResult();
     }
 
-    /** A case that waits for its worker. */
+    /** Starts a case and advances it to the external task. */
     private static String paying() {
         String number = Errand.file(node, "P30D");
         node.tasks().complete(BareEngine.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));

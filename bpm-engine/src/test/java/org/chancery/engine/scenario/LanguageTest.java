@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The language of scenarios, without an engine. */
+/** Tests the scenario language without an engine. */
 class LanguageTest {
 
     @ParameterizedTest

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.operaton.bpm.engine.ProcessEngines;
 
-/** Scenarios at a node that runs by the machine's clock, and has work of its own. */
+/** Tests scenarios on a node that uses the system clock and has live cases. */
 class ScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
@@ -118,7 +118,7 @@ class ScenariosTest {
         holds(FILED + "71 hours pass\nlapse never happened\nit is 2090-03-04 09:01\nstatus is WITHDRAWN");
     }
 
-    /** The office works at the very moment at which the scenario's engine is in a command, decades ahead. */
+    /** The live engine starts a case while the sandbox engine is inside a command, with its clock decades ahead. */
     @Test
     void aScenarioThatMovesTheClockChangesNothingInTheOffice() {
         String waiting = node.cases().start(Cast.APPLICANT, "stall", Map.of("metres", 3), "before");

@@ -4,8 +4,8 @@ import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
 /**
- * A permit for a market stall. A table finds the fee; two persons look at a large stall, within two days and then one
- * more; a worker collects the fee, and a message says that the stall is gone.
+ * A market stall permit. A table determines the fee, and two people review a large stall within two days plus one grace
+ * day. A worker collects the fee, and a message reports that the stall has been removed.
  */
 final class Stall {
 

@@ -27,7 +27,7 @@ import org.operaton.bpm.dmn.engine.DmnEngine;
 import org.operaton.bpm.dmn.engine.DmnEngineConfiguration;
 import org.operaton.bpm.dmn.engine.impl.hitpolicy.DmnHitPolicyException;
 
-/** Random tables; the real decision engine decides every input that can make a difference, and must agree. */
+/** Compares the analysis of random tables with the real decision engine's results for every distinct input. */
 class TableCheckPropertyTest {
 
     private static final DmnEngine ENGINE =
@@ -36,7 +36,7 @@ class TableCheckPropertyTest {
     private static final List<String> POLICIES =
             List.of("UNIQUE", "ANY", "FIRST", "RULE ORDER", "COLLECT", "COLLECT:SUM", "COLLECT:MIN", "COLLECT:MAX");
 
-    /** @param values some of every stretch that the constants leave */
+    /** @param values samples from every interval between the constants */
     private record Type(String head, boolean ordered, List<String> constants, List<?> values) {}
 
     private static final List<Type> TYPES = List.of(
@@ -166,7 +166,7 @@ class TableCheckPropertyTest {
                                             && !results.get(other).equals(results.get(row))));
         }
 
-        /** Takes away each row without which every result is the same, from the last one up. */
+        /** Finds redundant rows by removing, from the last one up, each row that affects no result. */
         private List<Integer> idle(List<List<Integer>> hits) {
             Set<Integer> gone = new TreeSet<>();
             for (int row = conditions.size() - 1; row >= 0; row--) {
@@ -222,7 +222,7 @@ class TableCheckPropertyTest {
                     .limit(1 + random.nextInt(2))
                     .collect(Collectors.joining(","));
             String cell = random.nextInt(4) == 0 ? "not(" + tests + ")" : tests;
-            return cell.matches("true,.*|not\\((.*,)?true[,)].*") ? cell(type) : cell; // refused: see the next test
+            return cell.matches("true,.*|not\\((.*,)?true[,)].*") ? cell(type) : cell; // rejected: see the next test
         }
 
         private String test(Type type) {

@@ -10,17 +10,17 @@ import org.chancery.engine.Checks.Verdict;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
-/** DMN files, of tables that are written as they are drawn. */
+/** Builds DMN files from tables written as text. */
 final class Written {
 
     private Written() {}
 
     /**
-     * The decision {@code d}, with the rules {@code r1}, {@code r2} and so on.
+     * Builds the decision {@code d} with the rules {@code r1}, {@code r2} and so on.
      *
-     * @param policy with the aggregation after a colon
-     * @param head columns between bars, each {@code expression ; type ; allowed values}; the last is the output
-     * @param rows cells between bars
+     * @param policy the hit policy, with any aggregation after a colon
+     * @param head bar-separated columns, each {@code expression ; type ; allowed values}; the last is the output
+     * @param rows bar-separated cells
      */
     static String table(String policy, String head, List<String> rows) {
         String[] hit = policy.split(":");

@@ -61,7 +61,7 @@ class TurnsTest {
         return turns.take(List.of(), FILES, use);
     }
 
-    /** It heeds no interrupt. */
+    /** Blocks until released, ignoring interrupts. */
     private boolean stubborn(Engine engine) {
         begun.release();
         return end.join();
@@ -95,7 +95,7 @@ class TurnsTest {
             }
             return used.complete(engine);
         };
-        while (!begun.tryAcquire()) { // on a busy machine, a turn may be over before it begins
+        while (!begun.tryAcquire()) { // on a busy machine, a run may time out before it starts
             assertThat(take(turns, endless)).isEmpty();
         }
         used.join().closed().join();

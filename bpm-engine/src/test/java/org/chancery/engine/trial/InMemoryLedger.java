@@ -43,14 +43,14 @@ import org.chancery.ledger.verify.VerifierKey;
  */
 public final class InMemoryLedger implements Ledger {
 
-    /** What happens to the next appends. */
+    /** The fault to inject into the next appends. */
     public enum Fault {
         NONE,
-        /** Refused before anything happened. */
+        /** The append is rejected without any effect. */
         NO_QUORUM,
-        /** The caller is told that the outcome is unknown; the entry never enters the log. */
+        /** The caller gets an unknown outcome, and the entry is not appended. */
         LOST_ANSWER_AND_ENTRY,
-        /** The caller is told that the outcome is unknown; the entry stands in the log. */
+        /** The caller gets an unknown outcome, but the entry is appended. */
         LOST_ANSWER
     }
 
@@ -77,12 +77,12 @@ public final class InMemoryLedger implements Ledger {
     private volatile Consumer<Entry> beforeCommit = entry -> {};
     private volatile Consumer<Leaf> afterCommit = leaf -> {};
 
-    /** As if it were one of several nodes. */
+    /** Simulates membership of a cluster. */
     public void members(Members others) {
         members = Optional.of(others);
     }
 
-    /** As if it had these beside it. */
+    /** Sets the side ledgers. */
     public void sides(SideLedgers others) {
         sides = others;
     }
@@ -102,27 +102,27 @@ public final class InMemoryLedger implements Ledger {
         quorum = present;
     }
 
-    /** As if the group's key had been renewed. */
+    /** Sets the group key generations, to simulate key rotation. */
     public void generations(String... names) {
         generations = List.of(names);
     }
 
-    /** As if all that is sealed had been sealed before that. */
+    /** Reports all ciphertexts as encrypted under an older group key. */
     public void outdateSeals() {
         newest = false;
     }
 
-    /** And why. */
+    /** Sets the key rotations and their reasons. */
     public void renewals(GroupCipher.Renewal... all) {
         renewals = List.of(all);
     }
 
-    /** Whether the status says that a majority answers for the keys of persons. */
+    /** Sets whether the status reports a quorum for subject keys. */
     public void personKeys(boolean present) {
         personKeys = present;
     }
 
-    /** What is left where it would be written. */
+    /** Sets the reported free disk space. */
     public void disk(DiskSpace now) {
         disk = now;
     }
@@ -132,22 +132,22 @@ public final class InMemoryLedger implements Ledger {
         return disk;
     }
 
-    /** Who watches it. */
+    /** Sets the witnesses. */
     public void witnesses(Witnesses now) {
         witnesses = now;
     }
 
-    /** Another election: entries decided in an earlier term are refused from now on. */
+    /** Simulates an election: entries decided in an earlier term are rejected from now on. */
     public void nextTerm() {
         term++;
     }
 
-    /** Runs between the proposal and the quorum's answer, on the appending thread. */
+    /** Sets a hook that runs on the appending thread between proposal and commit. */
     public void beforeCommit(Consumer<Entry> hook) {
         beforeCommit = hook;
     }
 
-    /** Runs after the quorum has the entry and before the appending thread goes on. */
+    /** Sets a hook that runs after the commit, before the append returns. */
     public void afterCommit(Consumer<Leaf> hook) {
         afterCommit = hook;
     }
@@ -197,7 +197,7 @@ public final class InMemoryLedger implements Ledger {
         return new Committed(leaf.id(), leaf.index(), leaf.term());
     }
 
-    /** As a follower gets the next leaf from its leader. */
+    /** Adds a leaf as if it were replicated from the leader. */
     public synchronized void copy(Leaf leaf) {
         add(leaf);
         followers.forEach(follower -> follower.committed(leaf));
@@ -211,7 +211,7 @@ public final class InMemoryLedger implements Ledger {
         head = tree.head();
     }
 
-    /** How often anybody asked in which term to write: a gate's keeper does so each time it looks. */
+    /** Returns how often the writable term was queried, which the recovery coordinator does on each poll. */
     public long termsAsked() {
         return termsAsked.get();
     }
@@ -334,7 +334,7 @@ public final class InMemoryLedger implements Ledger {
                         + checkpoint().note());
     }
 
-    /** The root of the complete subtree of 256^level leaves at this position. */
+    /** Returns the root of the complete subtree of 256^level leaves at this position. */
     private byte[] tileHash(int level, long position) {
         int width = (int) Math.pow(WIDTH, level);
         MerkleFrontier subtree = new MerkleFrontier();
@@ -343,7 +343,7 @@ public final class InMemoryLedger implements Ledger {
         return subtree.head().root().bytes();
     }
 
-    /** What verifies this ledger's receipts. */
+    /** Returns the key that verifies this ledger's receipts. */
     public VerifierKey logKey() {
         byte[] encoded = pair.getPublic().getEncoded();
         return new VerifierKey("test", Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));

@@ -6,7 +6,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.VerifiableLedgerContractTest;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** Keeps the test double to the same contract as the Raft ledger. */
+/** Tests the in-memory ledger against the same contract as the Raft ledger. */
 class InMemoryLedgerContractTest extends VerifiableLedgerContractTest {
 
     private final InMemoryLedger ledger = new InMemoryLedger();

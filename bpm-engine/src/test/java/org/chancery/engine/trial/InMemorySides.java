@@ -12,12 +12,12 @@ import org.chancery.ledger.Receipt;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.SideLedgers.Standing;
 
-/** Ledgers in memory beside an {@link InMemoryLedger}, each there from the moment it is asked for. */
+/** In-memory side ledgers for an {@link InMemoryLedger}, each created on first access. */
 public final class InMemorySides implements SideLedgers {
 
     private final Map<String, Ledger> ledgers = new ConcurrentHashMap<>();
 
-    /** What is to be anchored. */
+    /** The anchors to report as due. */
     public volatile List<Anchor> due = List.of();
 
     @Override

@@ -15,19 +15,19 @@ import org.chancery.engine.Tasks;
 import org.chancery.ledger.LedgerException;
 
 /**
- * A client that takes refusals at their word: where one says that nothing was changed and that the call may be made
- * again, it makes it again, and where the outcome is in doubt it asks. Every other refusal reaches the caller at once.
+ * A client that retries a call after a retryable rejection or an unknown outcome. Any other rejection is thrown
+ * immediately.
  *
- * <p>It serves calls that act once, however often they are made: questions, filings under a fixed idempotency key,
- * claims by one person. {@link #complete} adds the one call of which that is true only if its refusal is read with care.
+ * <p>Use it for idempotent calls: queries, submissions with a fixed idempotency key, and claims by one person.
+ * {@link #complete} handles task completion, which is idempotent only if its rejection is interpreted correctly.
  *
- * @param patience how long the same call is made again; then its last refusal is thrown
+ * @param patience how long to retry before throwing the last rejection
  */
 public record Insistence(Duration patience) {
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Makes a call that acts once, however often it is made. */
+    /** Makes an idempotent call, retrying as needed. */
     public <T> T on(Supplier<T> call) {
         long end = System.nanoTime() + patience.toNanos();
         while (true) {
@@ -46,7 +46,7 @@ public record Insistence(Duration patience) {
         }
     }
 
-    /** As above, for a call without an answer. */
+    /** Makes an idempotent call that has no result, retrying as needed. */
     public void act(Runnable call) {
         on(() -> {
             call.run();
@@ -54,7 +54,10 @@ public record Insistence(Duration patience) {
         });
     }
 
-    /** Attaches a document, this person's first of the case, and gives its id: an attempt in doubt may have done it. */
+    /**
+     * Attaches the actor's first document in the case and returns its id, even if an attempt with an unknown outcome
+     * already attached it.
+     */
     public String attach(Papers papers, Actor actor, String number, byte[] content, Set<String> about) {
         try {
             return on(() -> papers.attachAbout(actor, number, "lease.pdf", content, about));
@@ -64,10 +67,10 @@ public record Insistence(Duration patience) {
     }
 
     /**
-     * Completes a task. If the outcome of an attempt was in doubt and a later one finds that this very person completed
-     * the task, the attempt had taken effect.
+     * Completes a task. If an attempt has an unknown outcome and a retry finds the task completed by the same person,
+     * that attempt is treated as successful.
      *
-     * @throws EngineException.AlreadyDone if it is somebody else's doing, or was done before the first attempt
+     * @throws EngineException.AlreadyDone if another person completed it, or it was done before the first attempt
      */
     public void complete(Tasks tasks, Actor actor, String task, Map<String, Object> values) {
         AtomicBoolean doubt = new AtomicBoolean();
@@ -85,7 +88,7 @@ public record Insistence(Duration patience) {
         });
     }
 
-    /** Adds a shard, which is also refused until every voter has answered that it could begin one. */
+    /** Adds a shard, also retrying until every voter has confirmed that it can start one. */
     public void addShard(Shards shards, String name, String jurisdiction) {
         Actor administrator = new Actor("p-admin", "office", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
         act(() -> {

@@ -20,7 +20,7 @@ import org.chancery.engine.Tasks;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 
-/** Which refusals are taken for an invitation to try again, and which end the matter. */
+/** Tests which rejections are retried and which are thrown. */
 class InsistenceTest {
 
     private static final UUID RECORD = new UUID(0, 7);
@@ -28,7 +28,7 @@ class InsistenceTest {
     private final Insistence patient = new Insistence(Duration.ofMinutes(10));
     private int calls;
 
-    /** Refused with these, one after the other; then it works. */
+    /** Throws the queued exceptions one per call, then succeeds. */
     private String refused(Queue<RuntimeException> refusals) {
         calls++;
         if (!refusals.isEmpty()) {

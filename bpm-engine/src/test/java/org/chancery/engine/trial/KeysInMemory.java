@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.ledger.PersonKeys;
 
-/** Keys of persons that no quorum has to agree on. */
+/** An in-memory subject key store that needs no quorum. */
 public final class KeysInMemory implements PersonKeys {
 
     private final Map<String, byte[]> keys = new ConcurrentHashMap<>();
@@ -34,12 +34,12 @@ public final class KeysInMemory implements PersonKeys {
         return all;
     }
 
-    /** How often keys were made: each time a quorum has to agree. */
+    /** Returns the number of calls that created keys; each would need a quorum in production. */
     public synchronized int changes() {
         return changes;
     }
 
-    /** Whose keys are not found for now, as on a member that is behind and reaches no quorum. May be changed. */
+    /** Returns the mutable set of subjects whose keys are unavailable, as on a lagging member without a quorum. */
     public Set<String> outOfReach() {
         return outOfReach;
     }

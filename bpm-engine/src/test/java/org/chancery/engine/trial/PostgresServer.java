@@ -22,9 +22,9 @@ import java.util.stream.Stream;
 import org.chancery.testkit.Tool;
 
 /**
- * A PostgreSQL server of its own, with the distribution's settings but for the address: fsync and synchronous_commit are
- * on, unless other settings are given. It listens on a free loopback port, keeps its data in a temporary folder, and is
- * stopped and removed at the end.
+ * A dedicated PostgreSQL server with the distribution's settings, apart from its address: fsync and synchronous_commit
+ * are on unless overridden. It listens on a free loopback port and stores its data in a temporary directory. Closing it
+ * stops the server and deletes the data.
  */
 public final class PostgresServer implements AutoCloseable {
 
@@ -34,7 +34,7 @@ public final class PostgresServer implements AutoCloseable {
     private static final Path ON_DISK = Path.of(System.getProperty("java.io.tmpdir"));
     private static final Path IN_MEMORY = Path.of("/dev/shm");
 
-    /** Twice what the databases of a whole run of tests take. */
+    /** Twice the size of the databases of a full test run. */
     private static final long ROOM_BYTES = 8L << 30;
 
     private static final int TRIES = 3;
@@ -50,26 +50,27 @@ public final class PostgresServer implements AutoCloseable {
     private final List<String> entering;
     private int port;
 
-    /** Fills the data folder of a server that is made. */
+    /** Initialises the data directory of a new server. */
     private interface Filling {
         void of(PostgresServer made) throws IOException, InterruptedException;
     }
 
     /**
-     * Starts the newest version that is installed.
+     * Starts the newest installed version.
      *
-     * @param settings as {@code name=value}, beside the distribution's
-     * @throws IllegalStateException if none is installed
-     * @throws IOException if it does not start; says why
+     * @param settings additional settings as {@code name=value}
+     * @throws IllegalStateException if PostgreSQL is not installed
+     * @throws IOException if the server does not start; the message gives the cause
      */
     public PostgresServer(String... settings) throws IOException, InterruptedException {
         this(ON_DISK, List.of(), settings);
     }
 
     /**
-     * One on the loopback of another network namespace. It is reached from there alone, so it cannot {@link #confirmWith}.
+     * Starts a server on the loopback interface of another network namespace. It is reachable only from there, so
+     * {@link #confirmWith} cannot be used.
      *
-     * @param entering what stands before a command to make it run there
+     * @param entering the prefix that runs a command in that namespace
      */
     public static PostgresServer within(List<String> entering) throws IOException, InterruptedException {
         return new PostgresServer(ON_DISK, entering);
@@ -102,12 +103,12 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Whoever started it may have been killed before it could say so. */
+    /** Also stops the server, because the start command may have been killed after launching it. */
     private void abandon() throws IOException, InterruptedException {
         try {
             stop();
         } catch (IOException notRunning) {
-            // as it should be
+            // expected
         }
         delete();
     }
@@ -130,10 +131,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /**
-     * Starts another server with a copy of this one's data, which follows it from then on and can be read. It is closed by
-     * itself.
-     */
+    /** Starts a read-only streaming replica from a copy of this server's data. It must be closed separately. */
     public PostgresServer replica() throws IOException, InterruptedException {
         String address = "host=127.0.0.1 port=" + port + " user=" + USER;
         return new PostgresServer(
@@ -144,9 +142,9 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /**
-     * From now on a commit is confirmed once so many replicas have it on their disks too.
+     * Makes each commit wait until this many replicas have also persisted it.
      *
-     * @throws IOException if fewer follow within half a minute; then commits wait for them
+     * @throws IOException if fewer are streaming after 30 seconds; commits then block until there are enough
      */
     public void confirmWith(int replicas) throws IOException, InterruptedException {
         ask("alter system set synchronous_standby_names = 'ANY " + replicas + " (*)'");
@@ -163,7 +161,11 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** One statement, in no transaction. @return the first value it gives; empty if it gives none */
+    /**
+     * Executes one statement outside a transaction.
+     *
+     * @return the first result value, or an empty string
+     */
     private String ask(String statement) throws IOException {
         try (Connection connection = DriverManager.getConnection(url("postgres"), USER, "");
                 Statement asked = connection.createStatement()) {
@@ -178,7 +180,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Number of the process that bears all others of this server. */
+    /** Returns the id of the postmaster, the parent of all the server's processes. */
     public long pid() throws IOException {
         return Long.parseLong(Files.readAllLines(noted()).getFirst());
     }
@@ -187,19 +189,19 @@ public final class PostgresServer implements AutoCloseable {
         return folder.resolve("data/postmaster.pid");
     }
 
-    /** One that writes nothing by itself for ten seconds, so that {@link #kill} loses what it had confirmed last. */
+    /** Starts a server that delays writes by ten seconds, so that {@link #kill} loses its latest commits. */
     public static PostgresServer forgetful() throws IOException, InterruptedException {
         return new PostgresServer(
                 "fsync=off",
                 "wal_writer_delay=10s",
                 "wal_writer_flush_after=1GB",
-                "autovacuum=off", // its commits write all that was confirmed before
-                "bgwriter_lru_maxpages=0"); // and so may a page that is written
+                "autovacuum=off", // its commits would flush all earlier ones
+                "bgwriter_lru_maxpages=0"); // so might a page write
     }
 
     /**
-     * One for many short-lived databases, which waits for no disk and is in memory where there is room: each database has a
-     * thousand files, and a disk may take minutes to delete those of a hundred.
+     * Starts a server for many short-lived databases, without fsync and in memory if there is space. Each database has
+     * about a thousand files, and deleting a hundred databases from disk can take minutes.
      */
     static PostgresServer fleeting() throws IOException, InterruptedException {
         boolean room = Files.isWritable(IN_MEMORY) && IN_MEMORY.toFile().getUsableSpace() >= ROOM_BYTES;
@@ -213,7 +215,7 @@ public final class PostgresServer implements AutoCloseable {
                 "max_wal_size=256MB");
     }
 
-    /** On a port that was free; somebody else may take it before the server does. */
+    /** Starts the server on the chosen port, which another process may have taken in the meantime. */
     private void start() throws IOException, InterruptedException {
         run(
                 "pg_ctl",
@@ -230,24 +232,24 @@ public final class PostgresServer implements AutoCloseable {
                 "start");
     }
 
-    /** Kills every process of the server at once ({@code kill -9}): what it had in memory alone is gone. */
+    /** Kills all server processes at once ({@code kill -9}), losing any state held only in memory. */
     public void kill() throws IOException, InterruptedException {
         long first = pid();
         ProcessHandle server = ProcessHandle.of(first).orElseThrow(() -> new IOException("the server does not run"));
-        new ProcessBuilder("kill", "-STOP", Long.toString(first)).start().waitFor(); // it bears no more processes
+        new ProcessBuilder("kill", "-STOP", Long.toString(first)).start().waitFor(); // prevents further forks
         List<ProcessHandle> all = new ArrayList<>(server.descendants().toList());
         all.add(server);
         all.forEach(ProcessHandle::destroyForcibly);
         CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, DEAD_SECONDS, TimeUnit.SECONDS) // dead too, but nobody buries them
+                .completeOnTimeout(null, DEAD_SECONDS, TimeUnit.SECONDS) // zombies may never be reaped
                 .join();
         awaitDeath(all);
-        // The next server would take a process that is not buried for a living one.
+        // The next server would mistake a zombie for a running process.
         Files.delete(noted());
         Files.deleteIfExists(folder.resolve(".s.PGSQL." + port + ".lock"));
     }
 
-    /** Who waits for the disk dies only then, and no server starts while one of the last has its shared memory. */
+    /** A process in disk I/O exits only when the I/O ends, and until then its shared memory blocks a new server. */
     private static void awaitDeath(List<ProcessHandle> killed) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TOOL_SECONDS);
         while (!killed.stream().allMatch(PostgresServer::isDead)) {
@@ -258,7 +260,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Buried or not. */
+    /** Counts zombies as dead. */
     private static boolean isDead(ProcessHandle process) {
         try {
             return !process.isAlive()
@@ -269,7 +271,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Starts it again after {@link #kill}, at the same address; it recovers what it had written. */
+    /** Restarts the server at the same address after {@link #kill}; it recovers what it had persisted. */
     public void startAgain() throws IOException, InterruptedException {
         start();
     }
@@ -282,7 +284,7 @@ public final class PostgresServer implements AutoCloseable {
         run("createdb", "-h", "127.0.0.1", "-p", Integer.toString(port), "-U", USER, name);
     }
 
-    /** @param database one that was created, or {@code postgres}, which every server has */
+    /** @param database a created database, or the built-in {@code postgres} */
     public String url(String database) {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + database;
     }
@@ -293,7 +295,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** The server refuses to run as root, so root becomes the user that Debian made for it. */
+    /** Runs a PostgreSQL tool. The server will not run as root, so root switches to Debian's postgres user. */
     private void run(String program, String... arguments) throws IOException, InterruptedException {
         List<String> whole = new ArrayList<>(entering);
         if (root) {

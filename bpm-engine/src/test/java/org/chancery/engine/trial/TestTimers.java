@@ -7,8 +7,8 @@ import org.chancery.engine.TimerSettings;
 public final class TestTimers {
 
     /**
-     * Runs background tasks several times a second. The self-check keeps its default interval, because it reads every
-     * table and tests trigger it with {@code Integrity.check}.
+     * Runs background tasks several times a second. The integrity scan keeps its default interval, because it reads
+     * every table and tests trigger it explicitly.
      */
     public static final TimerSettings FAST = new TimerSettings(
             Duration.ofMillis(200), Duration.ofMillis(200), TimerSettings.DEFAULT.selfCheck(), Duration.ofMillis(500));

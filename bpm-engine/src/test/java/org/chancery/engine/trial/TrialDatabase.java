@@ -14,14 +14,14 @@ import org.chancery.engine.h2.H2Folder;
 import org.chancery.engine.replay.SchemaScripts;
 
 /**
- * The database product that a run of tests is for: H2, or PostgreSQL if the system property {@code chancery.database}
- * says {@code postgresql}. One server serves all tests of this JVM and ends with it; it waits for no disk.
+ * Provides databases for a test run: H2, or PostgreSQL if the system property {@code chancery.database} is
+ * {@code postgresql}. All tests in the JVM share one server, which runs without fsync and stops with the JVM.
  *
- * <p>Tests whose outcome may depend on the product have the tag {@code database} and run once on each.
+ * <p>Tests whose outcome may depend on the database have the tag {@code database} and run once on each.
  */
 public final class TrialDatabase {
 
-    /** Whether this run is for PostgreSQL. */
+    /** True if this run uses PostgreSQL. */
     public static final boolean POSTGRES = "postgresql".equals(System.getProperty("chancery.database"));
 
     private static final AtomicInteger COUNT = new AtomicInteger();
@@ -30,7 +30,7 @@ public final class TrialDatabase {
     private TrialDatabase() {}
 
     /**
-     * The database of a node whose files are in this folder: the same one each time. On PostgreSQL it starts as a copy
+     * Returns the database of the node in this directory, the same one on each call. On PostgreSQL it starts as a copy
      * of the schema template. On H2, where creating the schema is cheap, it starts empty.
      */
     public static EngineConfig.Database in(Path folder) {
@@ -44,12 +44,12 @@ public final class TrialDatabase {
         return POSTGRES ? onServer(folder) : new EngineConfig.Database.H2(folder);
     }
 
-    /** The same on PostgreSQL, whatever this run is for. */
+    /** Returns the directory's initially empty PostgreSQL database, even in an H2 run. */
     public static EngineConfig.Database onServer(Path folder) {
         return BY_FOLDER.computeIfAbsent(folder.toAbsolutePath(), path -> empty());
     }
 
-    /** An empty PostgreSQL database that no test has had. */
+    /** Creates a new, empty PostgreSQL database. */
     public static EngineConfig.Database.Postgres empty() {
         return create("trial" + COUNT.incrementAndGet(), "template1");
     }
@@ -70,12 +70,12 @@ public final class TrialDatabase {
         return new EngineConfig.Database.Postgres(Server.RUNNING.url(name), PostgresServer.USER, "");
     }
 
-    /** The server, started if it was not. Whoever kills it starts it again. */
+    /** Returns the shared server, starting it if needed. A test that kills it must restart it. */
     public static PostgresServer server() {
         return Server.RUNNING;
     }
 
-    /** A connection past every gate, as whoever has the database's password makes one. */
+    /** Opens a direct connection that bypasses the commit gate, as anyone with the password could. */
     public static Connection connect(EngineConfig.Database database) throws SQLException {
         return switch (database) {
             case EngineConfig.Database.Memory none -> throw new SQLException("nobody else reaches it");
@@ -101,7 +101,7 @@ public final class TrialDatabase {
         }
     }
 
-    /** Started when the first test asks. */
+    /** The shared server, started on first use. */
     private static final class Server {
 
         private static final PostgresServer RUNNING = start();

@@ -8,13 +8,13 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.Roster;
 
-/** The line of one member to others that are no more than what they answer; {@code voter-1} leads. */
+/** Cluster messaging for one member whose peers are only request handlers. {@code voter-1} is the leader. */
 public class TrialLine implements Members {
 
     private final String self;
     private final Map<String, UnaryOperator<byte[]>> answerers;
 
-    /** @param answerers by member and topic, shared by all lines of a trial */
+    /** @param answerers request handlers by member and topic, shared by all members in a test */
     public TrialLine(String self, Map<String, UnaryOperator<byte[]>> answerers) {
         this.self = self;
         this.answerers = answerers;

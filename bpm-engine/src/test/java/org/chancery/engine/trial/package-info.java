@@ -1,5 +1,5 @@
 /**
- * What trials of the engine share, the tests of this and the later modules and the benches: a client that does as
- * refusals say, a ledger in memory, and a database server of its own. Only this package is in the module's jar of tests.
+ * Fixtures shared by the tests of this and downstream modules and by the benchmarks: a retrying client, an in-memory
+ * ledger and a dedicated database server. The module's test jar contains only this package.
  */
 package org.chancery.engine.trial;

@@ -3,7 +3,7 @@ package org.chancery.ledger.log;
 import java.nio.file.Path;
 import org.chancery.ledger.LedgerException;
 
-/** Words for a damaged store: which file, where, what, and the way out. */
+/** Builds damaged-store exceptions with file, offset, problem and remedy. */
 final class Damage {
 
     private Damage() {}

@@ -12,38 +12,38 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Map;
 
-/** The few steps by which the store changes the disk. Tests make each of them fail, tear or be forgotten. */
+/** The store's disk write operations. Tests inject failures, torn writes and lost writes here. */
 public interface Disk {
 
-    /** Small parts of a file are written together, up to about this many bytes. */
+    /** Approximate size of the write buffer. */
     int GATHERED_BYTES = 1 << 16;
 
-    /** Creates a folder and its missing parents, each durable in its own parent. */
+    /** Durably creates a directory and any missing parents. */
     void createFolders(Path folder) throws IOException;
 
-    /** Opens a file that starts empty, whatever it held. */
+    /** Creates or truncates a file and opens it for writing. */
     Out create(Path file) throws IOException;
 
-    /** Opens an existing file to write at its end. */
+    /** Opens an existing file for appending. */
     Out extend(Path file) throws IOException;
 
-    /** Cuts a file to this many bytes, durably. */
+    /** Durably truncates a file to this length. */
     void truncate(Path file, long length) throws IOException;
 
-    /** Renames in one step, replacing what stands there; durable once the folder is synced. */
+    /** Renames atomically, replacing the target; durable once the directory is synced. */
     void rename(Path from, Path to) throws IOException;
 
-    /** Makes names in this folder durable. */
+    /** Makes the directory's entries durable. */
     void syncFolder(Path folder) throws IOException;
 
-    /** Writes a whole file so that it is there entirely or not at all, and durably when this returns. */
+    /** Writes a file atomically and durably. */
     default void publish(Path target, Iterable<byte[]> parts) throws IOException {
         publish(Map.of(target, parts));
     }
 
     /**
-     * Writes whole files, each so that it is there entirely or not at all, and all durably when this returns. Step by
-     * step for all of them: what is synced together costs the disk little more than one of them.
+     * Writes several files durably, each atomically. Each step is done for all files at once, since syncing them
+     * together costs little more than syncing one.
      */
     default void publish(Map<Path, Iterable<byte[]>> files) throws IOException {
         Deque<Out> open = new ArrayDeque<>();
@@ -67,7 +67,7 @@ public interface Disk {
         }
     }
 
-    /** Makes what was written to these files durable; if one fails, all may have. */
+    /** Syncs the files. On failure, none can be assumed durable. */
     default void sync(Collection<Out> files) throws IOException {
         for (Out file : files) {
             file.sync();
@@ -95,7 +95,7 @@ public interface Disk {
 
         void write(byte[] bytes) throws IOException;
 
-        /** fsync: what was written before survives a loss of power. */
+        /** Calls fsync, so that earlier writes survive a power loss. */
         void sync() throws IOException;
     }
 }

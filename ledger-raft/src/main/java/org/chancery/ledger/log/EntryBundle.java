@@ -5,7 +5,7 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A bundle of public parts, C2SP tlog-tiles "log entries": each after its length as big-endian u16. */
+/** Encodes public parts as a C2SP tlog-tiles entry bundle: each is prefixed with its big-endian u16 length. */
 final class EntryBundle {
 
     private EntryBundle() {}
@@ -25,7 +25,7 @@ final class EntryBundle {
     }
 
     /**
-     * @return a view that copies an entry when it is asked for: most readers want one of the 256
+     * @return a view that copies entries on access, since most readers need only one of the 256
      * @throws MalformedAt if the bytes are not exactly {@link HashTree#WIDTH} entries
      */
     static List<byte[]> decode(byte[] bundle) throws MalformedAt {
@@ -55,7 +55,7 @@ final class EntryBundle {
         };
     }
 
-    /** Says at which byte a bundle stops to make sense. */
+    /** Reports the byte offset at which a bundle is malformed. */
     static final class MalformedAt extends Exception {
         final long offset;
 

@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * The real disk. Writes through streams, not channels: a channel is closed for everybody when one of its threads is
- * interrupted, and Raft interrupts its threads when it stops.
+ * Writes to the real file system. Uses streams rather than channels, because an interrupt closes a channel for all
+ * threads, and Raft interrupts its threads on shutdown.
  */
 public final class FileDisk implements Disk {
 
@@ -30,7 +30,7 @@ public final class FileDisk implements Disk {
     private final Path store;
     private final Set<Path> durable = ConcurrentHashMap.newKeySet();
 
-    /** For the store in this folder; what lies above it belongs to others. */
+    /** Creates an instance for the given store directory; its existing ancestors are not managed. */
     public FileDisk(Path store) {
         this.store = store.toAbsolutePath();
     }
@@ -42,7 +42,7 @@ public final class FileDisk implements Disk {
             return;
         }
         boolean missing = !Files.isDirectory(path);
-        // Also where the folder is there: whoever made it may have been killed before its name was durable.
+        // Sync even if it exists: its creator may have been killed before the entry was durable.
         if (missing || path.startsWith(store) && !path.equals(store)) {
             Path parent = path.getParent();
             createFolders(parent);
@@ -64,7 +64,7 @@ public final class FileDisk implements Disk {
         return new Stream(new FileOutputStream(file.toFile(), true));
     }
 
-    /** Several at a time: the file system then makes them durable together, in few turns of its own journal. */
+    /** Syncs in parallel, so that the file system can batch the files into few journal commits. */
     @Override
     public void sync(Collection<Out> files) throws IOException {
         Queue<Out> waiting = new ConcurrentLinkedQueue<>(files);
@@ -89,11 +89,11 @@ public final class FileDisk implements Disk {
             throw failures.peek();
         }
         if (synced.get() < files.size()) {
-            throw new IOException("not every file was synced"); // as after an error of the virtual machine
+            throw new IOException("not every file was synced"); // e.g. after a VirtualMachineError
         }
     }
 
-    /** Raft interrupts its threads when it stops; a sync is waited for all the same. */
+    /** Waits for a sync even if interrupted, as happens when Raft shuts down. */
     private static void join(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
@@ -124,7 +124,7 @@ public final class FileDisk implements Disk {
     @Override
     public void syncFolder(Path folder) throws IOException {
         if (File.separatorChar == '\\') {
-            return; // Windows keeps names durable by itself and cannot open folders
+            return; // Windows persists directory entries itself and cannot open directories
         }
         boolean interrupted = Thread.interrupted();
         try {

@@ -9,10 +9,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Keeps a second store, of this process or another, out of the folder. */
+/** An exclusive lock on a directory, both within this process and across processes. */
 public final class FolderLock implements Closeable {
 
-    /** Of this process: to close any channel on a file gives up the lock that another channel has on it (POSIX). */
+    /** Locks held in this process. On POSIX, closing any channel on a file releases other channels' locks on it. */
     private static final Set<Path> TAKEN = ConcurrentHashMap.newKeySet();
 
     private final Path taken;
@@ -23,7 +23,7 @@ public final class FolderLock implements Closeable {
         this.channel = channel;
     }
 
-    /** @throws IOException also if somebody else has it */
+    /** @throws IOException also if the directory is already locked */
     public static FolderLock take(Path folder) throws IOException {
         Path real = folder.toRealPath();
         if (!TAKEN.add(real)) {
@@ -36,7 +36,7 @@ public final class FolderLock implements Closeable {
             try {
                 locked = channel.tryLock() != null;
             } catch (OverlappingFileLockException e) {
-                // by another link to the file
+                // locked through another link to the file
             } finally {
                 if (!locked) {
                     channel.close();
@@ -59,7 +59,7 @@ public final class FolderLock implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (channel.isOpen()) { // it may be somebody else's by now
+        if (channel.isOpen()) { // once closed, the lock may have a new holder
             channel.close();
             TAKEN.remove(taken);
         }

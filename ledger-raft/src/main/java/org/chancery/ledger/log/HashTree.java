@@ -11,11 +11,11 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.Tiles;
 
 /**
- * The Merkle tree of RFC 9162 §2.1 over tiles: sealed tiles are on disk, the right edge of each tile level is in memory,
- * with the full tiles in it that are not sealed yet. Every tile read from disk is checked against its parent, up to the
- * edge; so a damaged tile is never used.
+ * A tiled RFC 9162 §2.1 Merkle tree. Finalised tiles are on disk; the right edge of each level, including full tiles
+ * not yet finalised, is in memory. Every tile read from disk is verified against its parent, up to the edge, so a
+ * damaged tile is never used.
  *
- * <p>Level {@code l} counts subtrees of 256^l leaves. Not synchronized: the store locks.
+ * <p>Level {@code l} counts subtrees of 256^l leaves. Not thread-safe: guarded by the store's lock.
  */
 final class HashTree {
 
@@ -30,20 +30,20 @@ final class HashTree {
     private final TreeProofs proofs = new TreeProofs(this::at);
     private long size;
 
-    /** Of the present size, once somebody asked: it takes hundreds of hashes. Readers share the store's lock. */
+    /** Cached root of the current size, which costs hundreds of hashes. Volatile because readers share the lock. */
     private volatile Optional<Hash> root = Optional.empty();
 
-    /** Sealed tiles as they stand on disk. */
+    /** Reads finalised tiles from disk. */
     interface SealedTiles {
         byte[] read(TileId tile);
 
-        /** @param hashes the tile as it was read, which does not lead to the hash that its parent has for it */
+        /** @param hashes the tile as read, whose root does not match the hash in its parent */
         RuntimeException damaged(TileId tile, List<byte[]> hashes);
     }
 
     record TileId(int level, long index) {}
 
-    /** The hashes of one level that are in no sealed tile; {@code start}, a multiple of the width, is the first's position. */
+    /** One level's hashes that are not in a finalised tile, from position {@code start}, a multiple of the width. */
     private record Edge(long start, List<byte[]> hashes) {
         private int fullTiles() {
             return hashes.size() / WIDTH;
@@ -54,7 +54,7 @@ final class HashTree {
         }
     }
 
-    /** Goes on from {@code base} leaves in sealed tiles; {@code upper} has the edges of levels 1 and up. */
+    /** Resumes from {@code base} leaves in finalised tiles; {@code upper} holds the edges of levels 1 and up. */
     HashTree(SealedTiles sealedTiles, long base, List<List<byte[]>> upper) {
         this.sealedTiles = sealedTiles;
         this.size = base;
@@ -76,7 +76,7 @@ final class HashTree {
         root = Optional.empty();
     }
 
-    /** The root of each tile that becomes full stands one level up at once. */
+    /** Adds a hash. When a tile becomes full, its root is immediately added to the level above. */
     private void add(int level, byte[] hash) {
         if (level == edges.size()) {
             edges.add(new Edge(0, new ArrayList<>()));
@@ -88,7 +88,9 @@ final class HashTree {
         }
     }
 
-    /** The full tiles that are not sealed, lowest level first; the caller writes them, then calls {@link #sealed()}. */
+    /**
+     * Returns the full, unfinalised tiles, lowest level first. The caller writes them, then calls {@link #sealed()}.
+     */
     Map<TileId, byte[]> fullTiles() {
         Map<TileId, byte[]> tiles = new LinkedHashMap<>();
         for (int level = 0; level < edges.size(); level++) {
@@ -100,7 +102,7 @@ final class HashTree {
         return tiles;
     }
 
-    /** Lets go of the full tiles, which are on disk now. */
+    /** Drops the full tiles from memory once they are on disk. */
     void sealed() {
         edges.replaceAll(edge -> {
             int full = edge.fullTiles() * WIDTH;
@@ -108,7 +110,7 @@ final class HashTree {
         });
     }
 
-    /** The edges of levels 1 and up, as the next journal opens with them. */
+    /** Returns the edges of levels 1 and up, for the next journal's header. */
     List<List<byte[]>> upperEdges() {
         return edges.stream().skip(1).map(edge -> List.copyOf(edge.hashes)).toList();
     }
@@ -145,7 +147,7 @@ final class HashTree {
         return proofs.consistency(from, to);
     }
 
-    /** {@code width} hashes of a tile, the full one or the beginning of it. */
+    /** Returns the first {@code width} hashes of a tile. */
     byte[] tile(TileId id, int width) {
         if (width < 1 || width > WIDTH || id.level < 0 || id.index < 0) {
             throw new IllegalArgumentException("no tile " + id + " of width " + width);
@@ -165,7 +167,7 @@ final class HashTree {
         return at(0, index);
     }
 
-    /** Checks a sealed tile against its parent, not from the cache. */
+    /** Verifies a finalised tile against its parent, bypassing the cache. */
     void check(TileId id) {
         cache.remove(id);
         sealed(id);

@@ -13,9 +13,9 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The ids of {@link IdIndex#GROUP} leaves, in buckets by a hash of the id. File: {@code u64 magic, u64 first leaf,
- * 65,537 × u32 number of the bucket's first row, 65,536 × (u64 u64 id, u32 leaf − first leaf), u32 CRC32C}, big-endian;
- * mapped into memory. The first leaf is part of the file, so a file in the wrong place is not taken for sound.
+ * A memory-mapped hash table of the record ids of {@link IdIndex#GROUP} leaves. Format, big-endian: {@code u64 magic,
+ * u64 first leaf, 65,537 × u32 number of the bucket's first row, 65,536 × (u64 u64 id, u32 leaf − first leaf), u32
+ * CRC32C}. The first leaf is included so that a misplaced file is detected.
  */
 final class IdFile {
 
@@ -46,7 +46,7 @@ final class IdFile {
         ByteBuffer out = ByteBuffer.allocate(BYTES).putLong(MAGIC).putLong(firstLeaf);
         Arrays.stream(starts).forEach(out::putInt);
         int[] next = starts.clone();
-        UUID[] inLeafOrder = new UUID[IdIndex.GROUP]; // so that the same leaves always make the same file
+        UUID[] inLeafOrder = new UUID[IdIndex.GROUP]; // keeps the file deterministic
         ids.forEach((id, leaf) -> inLeafOrder[(int) (leaf - firstLeaf)] = id);
         for (int leaf = 0; leaf < IdIndex.GROUP; leaf++) {
             UUID id = inLeafOrder[leaf];
@@ -57,7 +57,7 @@ final class IdFile {
         return out.putInt(BYTES - 4, checksum(out.duplicate())).array();
     }
 
-    /** Empty if there is no sound file. */
+    /** Opens the file; empty if it is missing or invalid. */
     static Optional<IdFile> open(Path file) throws IOException {
         if (!Files.exists(file) || Files.size(file) != BYTES) {
             return Optional.empty();
@@ -76,7 +76,7 @@ final class IdFile {
 
     Optional<Long> find(UUID id) {
         int bucket = bucket(id);
-        // The file is read from the disk whenever it is asked for: what has rotten since it was opened leads nowhere.
+        // The mapped file may have been corrupted since it was opened, so clamp the row range.
         int end = Math.min(bytes.getInt(TABLE + 4 * (bucket + 1)), IdIndex.GROUP);
         for (int row = Math.max(bytes.getInt(TABLE + 4 * bucket), 0); row < end; row++) {
             int at = ROWS + ROW_BYTES * row;
@@ -88,7 +88,7 @@ final class IdFile {
         return Optional.empty();
     }
 
-    /** Mixed, because time-ordered ids share their first bits. */
+    /** Mixes the bits, because time-ordered ids share a prefix. */
     private static int bucket(UUID id) {
         long mixed =
                 (id.getMostSignificantBits() ^ Long.rotateLeft(id.getLeastSignificantBits(), 32)) * 0x9E3779B97F4A7C15L;

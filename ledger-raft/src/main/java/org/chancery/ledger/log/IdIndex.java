@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Record id → leaf index. The newest leaves, at most 65,536 and what the journal holds, are in memory; older ones in one
- * file per 65,536 leaves, of which a search reads two places each: about 2 µs per million leaves and search.
+ * Maps record ids to leaf indexes. The newest leaves (at most 65,536 plus the journal) are in memory; older ones are in
+ * one file per 65,536 leaves. A lookup reads two locations per file: about 2 µs per million leaves.
  */
 final class IdIndex {
 
@@ -28,7 +28,7 @@ final class IdIndex {
         this.folder = folder;
     }
 
-    /** Opens the files for the leaves below {@code base}; those that are missing or unsound are made again. */
+    /** Opens the files for the leaves below {@code base}, rebuilding missing or invalid ones. */
     void open(long base, SealedFiles sealed) throws IOException {
         for (long group = 0; group < base / GROUP; group++) {
             Path file = TilePath.ids(folder, group);
@@ -72,7 +72,7 @@ final class IdIndex {
         return Optional.empty();
     }
 
-    /** @throws org.chancery.ledger.LedgerException.DamagedStore unless a search for this id leads to this leaf */
+    /** @throws org.chancery.ledger.LedgerException.DamagedStore unless the id maps to this leaf */
     void requireAt(UUID id, long index) {
         int group = (int) (index / GROUP);
         Optional<Long> found = group < files.size() ? files.get(group).find(id) : Optional.ofNullable(recent.get(id));
@@ -85,14 +85,14 @@ final class IdIndex {
         }
     }
 
-    /** Writes the files of the groups that lie below {@code base} and have none yet. */
+    /** Writes the missing files of the groups below {@code base}. */
     void seal(long base) throws IOException {
         while ((files.size() + 1L) * GROUP <= base) {
             sealGroup(files.size());
         }
     }
 
-    /** All leaves of the group are in memory. */
+    /** Writes one group's file. All its ids must be in memory. */
     private void sealGroup(long group) throws IOException {
         Path file = TilePath.ids(folder, group);
         long end = (group + 1) * GROUP;

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Ledger;
 
 /**
- * The file of frames that are in no full tile yet: opened with one {@link JournalFrame.Opening}, then appended to. Frames
- * are gathered and written together, so what was appended can be read only after {@link #flush}.
+ * The append-only file of frames not yet in a finalised tile, starting with one {@link JournalFrame.Opening}. Writes
+ * are buffered, so appended frames are readable only after {@link #flush}.
  */
 final class Journal implements Closeable {
 
@@ -39,14 +39,14 @@ final class Journal implements Closeable {
         this.length = length;
     }
 
-    /** Puts a new journal in the place of the old one, durably and in one step. */
+    /** Atomically and durably replaces the journal with a new one. */
     static void replace(Disk disk, Path file, JournalFrame.Opening opening) throws IOException {
         disk.publish(file, List.of(opening.encode()));
     }
 
     /**
-     * Puts a copy of this many sound bytes of a journal in its place, durably and in one step; its first frame as this
-     * version writes it, which has the length that it had.
+     * Atomically and durably replaces the journal with a copy of its first {@code length} bytes. The header is
+     * rewritten in the current format, which has the same length.
      */
     static void renew(Disk disk, Path file, JournalFrame.Opening opening, long length) throws IOException {
         byte[] begun = opening.encode();
@@ -79,16 +79,16 @@ final class Journal implements Closeable {
         }
     }
 
-    /** Opens an existing journal of this many sound bytes to append to it. */
+    /** Opens an existing journal with this many valid bytes for appending. */
     static Journal open(Disk disk, Path file, long length) throws IOException {
         RandomAccessFile reader = new RandomAccessFile(file.toFile(), "r");
         return new Journal(disk.extend(file), reader, length);
     }
 
     /**
-     * Reads frames from the start until one is torn, altered or missing; answers with the bytes that were sound.
+     * Reads frames until one is torn, altered or missing, and returns the length of the valid prefix.
      *
-     * @throws JournalFrame.Malformed at one that is neither sound nor torn
+     * @throws JournalFrame.Malformed if a frame has a valid checksum but cannot be parsed
      */
     static long scan(Path file, Visitor visitor) throws IOException {
         long position = 0;
@@ -108,7 +108,7 @@ final class Journal implements Closeable {
     private static Optional<JournalFrame> next(DataInput in) throws IOException {
         try {
             byte[] prefix = new byte[JournalFrame.PREFIX];
-            in.readFully(prefix); // at once: from the reader, each call is one of the system's
+            in.readFully(prefix); // a single read: each one on the unbuffered reader is a system call
             int length = ByteBuffer.wrap(prefix).getInt();
             int checksum = ByteBuffer.wrap(prefix).getInt(4);
             if (length < 1 || length > MAX_BODY) {
@@ -122,7 +122,7 @@ final class Journal implements Closeable {
         }
     }
 
-    /** Appends without fsync; answers with the frame's position. */
+    /** Appends without fsync and returns the frame's position. */
     long append(JournalFrame frame) throws IOException {
         long position = length;
         byte[] bytes = frame.encode();
@@ -138,7 +138,7 @@ final class Journal implements Closeable {
         return position;
     }
 
-    /** Gives the system all that was appended. */
+    /** Writes buffered frames to the operating system. */
     void flush() throws IOException {
         if (gathered.size() > 0) {
             out.write(gathered.toByteArray());
@@ -146,7 +146,7 @@ final class Journal implements Closeable {
         }
     }
 
-    /** Reads one frame; empty if it is not sound any more. */
+    /** Reads one frame; empty if it is corrupt. */
     Optional<JournalFrame> read(long position) throws IOException {
         synchronized (reader) {
             reader.seek(position);
@@ -154,7 +154,7 @@ final class Journal implements Closeable {
         }
     }
 
-    /** The bytes of the file in this range, which were written before. */
+    /** Reads a range of already flushed bytes. */
     byte[] read(long from, long to) throws IOException {
         synchronized (reader) {
             reader.seek(from);
@@ -164,7 +164,7 @@ final class Journal implements Closeable {
         }
     }
 
-    /** The frame that begins there in bytes that were read; empty if it is not sound any more. */
+    /** Decodes the frame at this offset; empty if it is corrupt. */
     static Optional<JournalFrame> frame(byte[] bytes, int offset) throws IOException {
         return sound(new DataInputStream(new ByteArrayInputStream(bytes, offset, bytes.length - offset)));
     }
@@ -177,7 +177,7 @@ final class Journal implements Closeable {
         }
     }
 
-    /** The public part of the leaf in this frame, unchecked; empty if no leaf can be there. */
+    /** Reads a leaf frame's public part without verifying it; empty if this is not a leaf frame. */
     Optional<byte[]> readPublicPart(long position) throws IOException {
         synchronized (reader) {
             try {
@@ -217,7 +217,7 @@ final class Journal implements Closeable {
         }
     }
 
-    /** Is told each sound frame in order. */
+    /** Receives each valid frame in order. */
     @FunctionalInterface
     interface Visitor {
         void frame(long position, JournalFrame frame) throws IOException;

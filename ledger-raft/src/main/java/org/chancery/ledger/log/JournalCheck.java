@@ -10,25 +10,24 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * A journal looked through before anything is changed.
+ * The result of a read-only scan of the journal.
  *
  * @param opening its first frame
- * @param length bytes up to the end of its last sound frame
- * @param durable bytes of it that were safely written, by the word of the mark
- * @param asOpened whether this version would begin it with the same bytes, and nothing follows its last sound frame
+ * @param length bytes up to the end of its last valid frame
+ * @param durable bytes known to be durable according to the sync marker
+ * @param asOpened whether the header is in the current format and nothing follows the last valid frame
  */
 record JournalCheck(JournalFrame.Opening opening, long length, long durable, boolean asOpened) {
 
     /**
-     * Whether it has to be written anew before anything follows. A sync may have failed: then the system takes what it
-     * could not write for written, and reads it from memory until the power is lost; a later sync of the same file says
-     * nothing of it.
+     * Returns whether the journal must be rewritten before appending. After a failed fsync, the operating system treats
+     * unwritten pages as clean and serves them from memory until power is lost; a later fsync reports no error.
      */
     boolean isDoubtful() {
         return !asOpened || length > durable;
     }
 
-    /** @throws org.chancery.ledger.LedgerException.DamagedStore if a part of it that was synced is unsound */
+    /** @throws org.chancery.ledger.LedgerException.DamagedStore if a synced part is corrupt */
     static JournalCheck of(Path folder, Path file) throws IOException {
         AtomicReference<JournalFrame> first = new AtomicReference<>();
         AtomicLong sound = new AtomicLong();
@@ -51,7 +50,7 @@ record JournalCheck(JournalFrame.Opening opening, long length, long durable, boo
         }
         long durable = mark.filter(known -> known.base() == opening.base())
                 .map(SyncMark::length)
-                .orElse((long) begun.length); // a journal is begun durably
+                .orElse((long) begun.length); // the header is always durable
         if (durable > length) {
             throw Damage.of(folder, file, length, "a corrupt frame in a part that was synced");
         }

@@ -11,30 +11,30 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
 
 /**
- * One frame of the journal: {@code u32 length, u32 CRC32C of length and body, body}; big-endian. The body starts with
- * a byte that tells its kind.
+ * A journal frame: {@code u32 length, u32 CRC32C of length and body, body}; big-endian. The first byte of the body is
+ * the frame type.
  */
 sealed interface JournalFrame {
 
     /** Bytes before the body. */
     int PREFIX = 8;
 
-    /** Where the Raft log stood when the frame was written. */
+    /** The last applied Raft position when the frame was written. */
     LogStore.Applied applied();
 
     byte[] body();
 
     /**
-     * First frame of a journal: the state of the tiles it goes on from.
+     * The first frame of a journal, describing the finalised tiles that precede it.
      *
-     * @param base leaves in tiles, a multiple of 256
-     * @param root root over them
-     * @param edges for each tile level from 1 on, the hashes that do not fill a tile of that level yet
+     * @param base number of leaves in tiles, a multiple of 256
+     * @param root root over those leaves
+     * @param edges for each level from 1, the hashes that do not yet fill a tile
      */
     record Opening(LogStore.Applied applied, long base, Hash root, List<List<byte[]>> edges) implements JournalFrame {
         static final byte KIND = 0;
 
-        /** Since 3 more than 255 leaves may follow, of which a program that knows 2 alone would lose some. */
+        /** Version 3 allows more than 255 leaves per journal; a version 2 reader would lose some of them. */
         private static final int VERSION = 3;
 
         private static final int OLDEST = 2;
@@ -89,16 +89,16 @@ sealed interface JournalFrame {
     }
 
     /**
-     * A leaf.
+     * An appended leaf.
      *
-     * @param applied the Raft entry that made it; where the Raft log stood before if the leaf was copied from a peer
-     * @param term Raft term of the entry that made it
+     * @param applied the Raft entry that produced it, or the previous position if it was copied from a peer
+     * @param term Raft term of the entry that produced it
      */
     record LeafAdded(LogStore.Applied applied, long term, long index, UUID id, byte[] publicPart, byte[] privatePart)
             implements JournalFrame {
         static final byte KIND = 1;
 
-        /** Between the kind and the length of the public part. */
+        /** Bytes between the frame type and the length of the public part. */
         static final int FIXED_BYTES = 8 * 6;
 
         @Override
@@ -127,7 +127,7 @@ sealed interface JournalFrame {
         }
     }
 
-    /** A Raft entry that made no leaf. */
+    /** A Raft entry that produced no leaf. */
     record NoLeaf(LogStore.Applied applied) implements JournalFrame {
         static final byte KIND = 2;
 
@@ -141,7 +141,7 @@ sealed interface JournalFrame {
         }
     }
 
-    /** The frame as it stands in the file. */
+    /** Encodes the frame, including its prefix. */
     default byte[] encode() {
         byte[] body = body();
         return ByteBuffer.allocate(PREFIX + body.length)
@@ -152,9 +152,9 @@ sealed interface JournalFrame {
     }
 
     /**
-     * The frame with this prefix and body, or empty if they do not fit: torn, unwritten or altered.
+     * Decodes a frame; empty if length or checksum do not match (torn, unwritten or altered).
      *
-     * @throws Malformed if they fit and are no frame all the same
+     * @throws Malformed if they match but the body is invalid
      */
     static Optional<JournalFrame> decode(int length, int checksum, byte[] body) {
         if (length < 1 || length != body.length || checksum(length, body) != checksum) {
@@ -182,7 +182,7 @@ sealed interface JournalFrame {
         }
     }
 
-    /** A frame whose checksum fits was not written so by this program. */
+    /** A frame has a valid checksum but invalid content. */
     final class Malformed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

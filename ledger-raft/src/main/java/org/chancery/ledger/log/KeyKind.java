@@ -25,8 +25,8 @@ import org.chancery.ledger.verify.DerSignature;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 
 /**
- * How keys of one algorithm are made, kept and used: by the JDK, and by Bouncy Castle for SM2, which the JDK does not
- * have. A file of the one cannot hold keys of the other.
+ * Generates, stores and uses the keys of one algorithm, through the JDK or, for SM2, Bouncy Castle. Their key stores
+ * cannot hold each other's keys.
  */
 enum KeyKind {
     ED25519(SignatureAlgorithm.ED25519, "Ed25519", "Ed25519", "SunEC"),
@@ -52,8 +52,7 @@ enum KeyKind {
         private static final Provider INSTANCE = new BouncyCastleProvider();
 
         static {
-            // As the JDK does. Its own 600,000 rounds take seconds at each opening, and add nothing to a random
-            // password.
+            // Match the JDK. The default 600,000 rounds take seconds and add nothing to a random password.
             System.getProperties().putIfAbsent(Properties.PKCS12_STORE_IT_COUNT, "10000");
         }
     }
@@ -70,7 +69,7 @@ enum KeyKind {
         return algorithm;
     }
 
-    /** The name under which the provider knows the signatures. */
+    /** The provider's name for the signature algorithm. */
     String signature() {
         return signature;
     }
@@ -79,7 +78,7 @@ enum KeyKind {
         return provider.isEmpty() ? BouncyCastle.INSTANCE : Security.getProvider(provider);
     }
 
-    /** A certificate of the pair by itself, as the builder has it. */
+    /** Builds a self-signed certificate for the key pair. */
     X509Certificate certificate(JcaX509v3CertificateBuilder builder, KeyPair pair)
             throws GeneralSecurityException, OperatorCreationException {
         X509CertificateHolder signed = builder.build(
@@ -104,7 +103,7 @@ enum KeyKind {
         return generator.generateKeyPair();
     }
 
-    /** As the algorithm writes it. */
+    /** Encodes the public key in the algorithm's format. */
     byte[] publicKey(PublicKey key) {
         byte[] spki = key.getEncoded();
         return switch (this) {
@@ -125,7 +124,7 @@ enum KeyKind {
         return sign(Signature.getInstance(signature, provider()), key, message);
     }
 
-    /** With a signer of any provider; in the only form that is taken for this algorithm. */
+    /** Signs with any provider's signer and returns the algorithm's canonical form. */
     byte[] sign(Signature signer, PrivateKey key, byte[] message) throws GeneralSecurityException {
         signer.initSign(key);
         signer.update(message);

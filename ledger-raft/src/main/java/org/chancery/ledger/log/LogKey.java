@@ -15,9 +15,9 @@ import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * The keys under which a log signs its checkpoints, all named as the log's origin: one Ed25519 key per Raft group, whose
- * line stands first, and keys of other algorithms as the operator wishes, each of which adds a line. Where they lie and
- * who may read them, {@link SigningKey} and {@link TokenKey} say. Safe for use by several threads.
+ * The keys that sign a log's checkpoints, all named after its origin: one Ed25519 key per Raft group, which signs
+ * first, and optional keys of other algorithms, each adding a signature line. See {@link SigningKey} and
+ * {@link TokenKey} for storage and access. Thread-safe.
  */
 public final class LogKey {
 
@@ -48,10 +48,10 @@ public final class LogKey {
     }
 
     /**
-     * The Ed25519 key in this file; made there if the file does not exist.
+     * Loads the Ed25519 key from the file, creating it if missing.
      *
-     * @param origin the log's name, which is also the key's
-     * @throws LedgerException.Unavailable the file cannot be read, belongs to another log, or others may read it
+     * @param origin the name of the log and of the key
+     * @throws LedgerException.Unavailable if the file is unreadable, belongs to another log, or is readable by others
      */
     public static LogKey open(Path file, String origin) {
         SigningKey main = SigningKey.open(file, ROLE, origin);
@@ -59,7 +59,7 @@ public final class LogKey {
     }
 
     /**
-     * A further key in a file; made there if the file does not exist.
+     * Loads an additional key from the file, creating it if missing.
      *
      * @throws LedgerException.Unavailable as {@link #open(Path, String)}
      */
@@ -68,9 +68,9 @@ public final class LogKey {
     }
 
     /**
-     * These keys and one more, which adds a line of its own.
+     * Returns a copy with one more key.
      *
-     * @throws IllegalArgumentException if it is named otherwise, or of an algorithm that is there already
+     * @throws IllegalArgumentException if its name differs or its algorithm is already present
      */
     public LogKey and(NoteSigner further) {
         if (!further.name().equals(verifierKey().name())
@@ -83,8 +83,8 @@ public final class LogKey {
     }
 
     /**
-     * The same keys, signing for another log of the same members. What is signed begins with the log's name, and so does
-     * what a key is known by: nothing that was signed for one log can be taken for the other's.
+     * Returns the same keys for another log of the same members. Both the signed text and the key name contain the
+     * origin, so a signature for one log is never valid for the other.
      */
     public LogKey signingFor(String origin) {
         return new LogKey(
@@ -92,28 +92,28 @@ public final class LogKey {
     }
 
     /**
-     * Gives the Ed25519 key to another member of the group, under a password of the same kind.
+     * Copies the Ed25519 key for another member, with the same kind of password protection.
      *
-     * @throws LedgerException.Unavailable the files cannot be written, or there is a key already
+     * @throws LedgerException.Unavailable if the files cannot be written or a key already exists
      */
     public void copyTo(Path file) {
         main.copyTo(file);
     }
 
-    /** The public half of the Ed25519 key, for whoever verifies. */
+    /** Returns the Ed25519 public key. */
     public VerifierKey verifierKey() {
         return signers.getFirst().verifierKey();
     }
 
-    /** All public halves, the Ed25519 one first; their texts are what {@code log.vkey} holds, one a line. */
+    /** Returns all public keys, Ed25519 first, as listed one per line in {@code log.vkey}. */
     public List<VerifierKey> verifierKeys() {
         return signers.stream().map(Signer::verifierKey).toList();
     }
 
     /**
-     * A checkpoint of this log over the head, with a line of every key; the time is kept to the millisecond.
+     * Signs a checkpoint with every key; the time is truncated to milliseconds.
      *
-     * @throws LedgerException.Unavailable if a key's token does not sign; then nothing is signed
+     * @throws LedgerException.Unavailable if a token fails to sign; nothing is signed
      */
     public Checkpoint sign(Head head, Instant at) {
         Instant signedAt = at.truncatedTo(ChronoUnit.MILLIS);

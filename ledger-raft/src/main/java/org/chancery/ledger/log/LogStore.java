@@ -21,18 +21,18 @@ import org.chancery.ledger.Tiles;
 /**
  * One voter's permanent, append-only store of leaves and private parts, with the Merkle tree over the public parts.
  *
- * <p><b>Durability.</b> Appends are not fsynced: the Raft log was, by a quorum. After a crash or a loss of power at
- * any moment the store opens with an exact prefix of what was applied to it, no shorter than at the last {@link #sync},
- * and {@link #lastApplied} tells from where Raft must apply again. So before a part of the Raft log is dropped, call
- * {@link #sync} and drop nothing beyond the index that stood then.
+ * <p><b>Durability.</b> Appends are not fsynced, since a quorum has already fsynced the Raft log. After a crash or
+ * power loss, the store opens with an exact prefix of what was applied, no shorter than at the last {@link #sync}, and
+ * Raft must reapply from {@link #lastApplied}. Before purging the Raft log, call {@link #sync} and purge nothing beyond
+ * the index applied at that time.
  *
- * <p><b>Applying twice changes nothing</b>: neither an entry at or below the last applied Raft index nor an id that the
- * log already holds makes another leaf.
+ * <p><b>Idempotence.</b> An entry at or below the last applied Raft index, or with an id already in the log, adds no
+ * leaf.
  *
- * <p><b>Threading.</b> All methods may be called from any thread; changes take turns and readers see whole ones.
+ * <p><b>Threading.</b> Thread-safe; writes are serialised and appear atomic to readers.
  *
- * <p><b>Errors.</b> A file that was altered is reported as {@link LedgerException.DamagedStore} by whatever reads it.
- * When a write fails the store refuses everything with {@link LedgerException.Unavailable} until it is opened again.
+ * <p><b>Errors.</b> Reading an altered file throws {@link LedgerException.DamagedStore}. After a failed write, every
+ * call throws {@link LedgerException.Unavailable} until the store is reopened.
  */
 public final class LogStore implements Tiles, AutoCloseable {
 
@@ -42,9 +42,9 @@ public final class LogStore implements Tiles, AutoCloseable {
     private Optional<Exception> failure = Optional.empty();
 
     /**
-     * How far the Raft log was applied.
+     * The position of an applied Raft entry.
      *
-     * @param term Raft term of that entry
+     * @param term its Raft term
      * @param index its Raft index; -1 with term 0 if nothing was applied yet
      */
     public record Applied(long term, long index) {
@@ -56,12 +56,11 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     /**
-     * Opens the store in this folder, or makes one there. Cuts off the torn end of an unsynced journal. Checks the
-     * journal, the presence and sizes of all sealed files, and the right edge of the tree; {@link #verifyWhole} checks
-     * the rest.
+     * Opens or creates the store and truncates a torn, unsynced journal tail. Verifies the journal, the presence and
+     * size of all finalised files, and the right edge of the tree; {@link #verifyWhole} verifies the rest.
      *
-     * @throws LedgerException.DamagedStore what was safely written is not there any more; nothing was changed
-     * @throws LedgerException.Unavailable the folder cannot be read or written, or another store has it open
+     * @throws LedgerException.DamagedStore if synced data is lost; nothing was changed
+     * @throws LedgerException.Unavailable if the directory is inaccessible or open in another store
      */
     public static LogStore open(Path folder) {
         return open(folder, new FileDisk(folder));
@@ -80,12 +79,12 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     /**
-     * Appends the leaves of a Raft entry, written together.
+     * Appends the leaves of one Raft entry in a single write.
      *
-     * @param records in the order of their leaves; none notes the Raft entry alone
-     * @return the leaf index of each: the next ones, or the existing one where the log holds this id
-     * @throws IllegalArgumentException the Raft entry was applied before and made no leaf with such an id; nothing was
-     *     changed
+     * @param records in leaf order; if empty, only the Raft position is recorded
+     * @return each record's leaf index; the existing one for a duplicate id
+     * @throws IllegalArgumentException if the Raft entry was already applied and produced no leaf with such an id;
+     *     nothing was changed
      * @throws LedgerException.TooLarge nothing was changed
      */
     public List<Long> append(long term, long raftIndex, List<Entry> records) {
@@ -100,11 +99,11 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     /**
-     * Appends a leaf taken from a peer's store. How far the Raft log was applied stays as it is: only when all are here
-     * does {@link #applied} say so, and an entry that Raft applies again until then finds its leaf here.
+     * Appends a leaf copied from a peer without advancing the applied position. Call {@link #applied} when the copy is
+     * complete; until then, reapplied Raft entries are deduplicated against the copied leaves.
      *
-     * @param term Raft term of the entry that made the leaf
-     * @return its leaf index; the existing one if the log holds this id
+     * @param term Raft term of the entry that produced the leaf
+     * @return its leaf index; the existing one for a duplicate id
      */
     public long copy(UUID id, long term, byte[] publicPart, byte[] privatePart) {
         Entry record = new Entry(id, publicPart, privatePart);
@@ -112,7 +111,7 @@ public final class LogStore implements Tiles, AutoCloseable {
         return change(() -> state.copy(term, record));
     }
 
-    /** Notes a Raft entry that makes no leaf: a refused one, a configuration, a no-op. */
+    /** Records a Raft entry that produces no leaf: a rejected entry, a configuration change or a no-op. */
     public void applied(long term, long raftIndex) {
         change(() -> {
             state.applied(new Applied(term, raftIndex));
@@ -120,17 +119,17 @@ public final class LogStore implements Tiles, AutoCloseable {
         });
     }
 
-    /** How far the Raft log was applied to this store. */
+    /** Returns the position of the last Raft entry applied to this store. */
     public Applied lastApplied() {
         return read(state::lastApplied);
     }
 
-    /** Where it lies. */
+    /** Returns the store's directory. */
     public Path folder() {
         return state.folder();
     }
 
-    /** Makes everything up to now survive a loss of power. */
+    /** Makes all previous writes durable. */
     public void sync() {
         change(() -> {
             state.sync();
@@ -156,7 +155,7 @@ public final class LogStore implements Tiles, AutoCloseable {
         });
     }
 
-    /** The leaves {@code [from, to)} in order, fewer where the log ends before. */
+    /** Returns the leaves {@code [from, to)} in order, fewer at the end of the log. */
     public List<Leaf> leaves(long from, long to) {
         return read(() -> {
             long end = Math.min(to, state.tree().size());
@@ -168,7 +167,10 @@ public final class LogStore implements Tiles, AutoCloseable {
         });
     }
 
-    /** The public parts of leaves {@code [from, to)}, fewer where the log ends before; no private part is read. */
+    /**
+     * Returns the public parts of leaves {@code [from, to)}, fewer at the end of the log, without reading private
+     * parts.
+     */
     public List<byte[]> publicParts(long from, long to) {
         return read(() -> {
             long end = Math.min(to, state.tree().size());
@@ -195,7 +197,7 @@ public final class LogStore implements Tiles, AutoCloseable {
         return read(() -> state.tree().consistencyProof(from, to));
     }
 
-    /** Root of the tree as it was with this many leaves. */
+    /** Returns the root of the tree at the given size. */
     public Hash root(long size) {
         return read(() -> {
             requireRange(0, size);
@@ -230,16 +232,15 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     /**
-     * Reads every byte of the store and checks it against the tree and its checksums. Appends go on meanwhile: they wait
-     * for one bundle of leaves, or one frame of the journal, at most. What comes after the call began need not be
-     * checked.
+     * Verifies every byte of the store against the tree and its checksums. Concurrent appends wait for at most one
+     * bundle or journal frame; data appended during the call may be skipped.
      *
-     * @throws LedgerException.DamagedStore naming the first file that does not fit
+     * @throws LedgerException.DamagedStore naming the first corrupt file
      */
     public void verifyWhole() {
         WholeCheck check = read(() -> new WholeCheck(state));
         while (read(check::step)) {
-            // one step after the other, each under the lock
+            // each step takes the lock separately
         }
     }
 
@@ -272,7 +273,7 @@ public final class LogStore implements Tiles, AutoCloseable {
             if (!state.unfinished()) {
                 throw e instanceof RuntimeException refusal ? refusal : unusable(e);
             }
-            // What is on disk may be ahead of what is in memory now: only opening it again brings them together.
+            // The disk may now be ahead of memory; only reopening reconciles them.
             failure = failure.or(() -> Optional.of(e));
             throw e instanceof LedgerException known ? known : unusable(e);
         } finally {
@@ -298,7 +299,7 @@ public final class LogStore implements Tiles, AutoCloseable {
         failure.ifPresent(e -> {
             throw unusable(e);
         });
-        if (state.unfinished()) { // as after an error of the virtual machine, which nobody catches
+        if (state.unfinished()) { // e.g. after an uncaught VirtualMachineError
             throw unusable(new IllegalStateException("an earlier write did not complete"));
         }
     }

@@ -3,7 +3,7 @@ package org.chancery.ledger.log;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 
-/** A private key that signs notes, wherever it lies. Safe for use by several threads. */
+/** A private key, in a file or a token, that signs notes. Thread-safe. */
 public sealed interface NoteSigner permits SigningKey, TokenKey {
 
     /** The key's name. */
@@ -11,13 +11,13 @@ public sealed interface NoteSigner permits SigningKey, TokenKey {
 
     SignatureAlgorithm algorithm();
 
-    /** As the algorithm writes it; for Ed25519 32 bytes, RFC 8032. */
+    /** Returns the public key in the algorithm's format; 32 bytes for Ed25519 (RFC 8032). */
     byte[] publicKey();
 
     /**
-     * As the algorithm writes it; for Ed25519 64 bytes.
+     * Returns the signature in the algorithm's format; 64 bytes for Ed25519.
      *
-     * @throws LedgerException.Unavailable if the key cannot be reached now
+     * @throws LedgerException.Unavailable if the key is currently unreachable
      */
     byte[] sign(byte[] message);
 }

@@ -13,7 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Files that only their owner may read: written whole, and refused when others may read them. */
+/** Reads and writes owner-only files. Writes are atomic; reads reject files that others can access. */
 final class OwnerOnlyFile {
 
     private static final Set<PosixFilePermission> OWNER =
@@ -21,7 +21,7 @@ final class OwnerOnlyFile {
 
     private OwnerOnlyFile() {}
 
-    /** Writes the file durably and in one step; it has its rights from its first byte on. */
+    /** Writes the file atomically and durably, with restricted permissions from the start. */
     static void write(Path file, byte[] bytes) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         Files.createDirectories(folder);
@@ -39,7 +39,7 @@ final class OwnerOnlyFile {
         new FileDisk(folder).syncFolder(folder);
     }
 
-    /** @throws IOException also if others than the owner may read or change it */
+    /** @throws IOException also if anyone but the owner can read or modify the file */
     static byte[] read(Path file) throws IOException {
         if (isPosix(file)) {
             Set<PosixFilePermission> rights = Files.getPosixFilePermissions(file);

@@ -8,12 +8,12 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /**
- * The header of a bundle of 256 sealed private parts. File: {@code u64 magic, u64 first leaf, 256 × (u64 term, u64 u64
- * record id, u32 length, u32 CRC32C of the private part), u32 CRC32C of all that}, then the private parts one after
- * the other; big-endian.
+ * The header of a bundle of 256 encrypted private parts. Format, big-endian: {@code u64 magic, u64 first leaf, 256 ×
+ * (u64 term, u64 u64 record id, u32 length, u32 CRC32C of the private part), u32 CRC32C of all that}, followed by the
+ * private parts.
  *
  * @param firstLeaf index of its first leaf, a multiple of 256
- * @param parts what it holds, in leaf order
+ * @param parts the descriptors, in leaf order
  */
 record PrivateBundle(long firstLeaf, List<Part> parts) {
 
@@ -39,7 +39,7 @@ record PrivateBundle(long firstLeaf, List<Part> parts) {
         return out.putInt(checksum(out.array(), HEADER_BYTES - 4)).array();
     }
 
-    /** Empty if the bytes are no sound header of the bundle that begins with this leaf. */
+    /** Decodes the header; empty if it is invalid or has a different first leaf. */
     static Optional<PrivateBundle> decode(long firstLeaf, byte[] header) {
         ByteBuffer in = ByteBuffer.wrap(header);
         if (header.length != HEADER_BYTES
@@ -55,7 +55,7 @@ record PrivateBundle(long firstLeaf, List<Part> parts) {
         return Optional.of(new PrivateBundle(firstLeaf, parts));
     }
 
-    /** Where in the file the private part of the n-th leaf begins. */
+    /** Returns the file offset of the n-th private part. */
     long offset(int n) {
         long offset = HEADER_BYTES;
         for (Part part : parts.subList(0, n)) {

@@ -37,10 +37,10 @@ public final class Receipts {
     }
 
     /**
-     * The receipt of a side ledger's leaf, up to the main ledger's checkpoint.
+     * Creates the receipt of a side ledger leaf, up to the main ledger's checkpoint.
      *
-     * @param anchor that covers it
-     * @param anchored the main ledger's receipt of the entry that tells of this anchor
+     * @param anchor an anchor that covers the leaf
+     * @param anchored receipt of the main ledger entry that records the anchor
      */
     public static Receipt ofSide(LogStore store, long index, Anchor anchor, Receipt anchored) {
         try {

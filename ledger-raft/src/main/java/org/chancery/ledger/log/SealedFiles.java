@@ -15,7 +15,7 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.Rfc6962;
 
-/** Reads what was sealed: hash tiles and bundles. Whatever does not fit is reported as damage, never handed out. */
+/** Reads finalised hash tiles and bundles. Invalid data is reported as damage and never returned. */
 final class SealedFiles implements HashTree.SealedTiles {
 
     private static final int TILE_BYTES = HashTree.WIDTH * Hash.LENGTH;
@@ -49,7 +49,7 @@ final class SealedFiles implements HashTree.SealedTiles {
                 "its root does not match the hash in its parent tile");
     }
 
-    /** Which hash of a tile is not that of the entry or the tile below it: the first one if those are no better. */
+    /** Finds the first hash that does not match the entry or tile below it; 0 if those are damaged too. */
     private int firstWrong(HashTree.TileId tile, List<byte[]> hashes) {
         try {
             List<byte[]> below = tile.level() == 0 ? entryHashes(tile.index()) : tileHashes(tile);
@@ -155,7 +155,7 @@ final class SealedFiles implements HashTree.SealedTiles {
         return bytes;
     }
 
-    /** That all files of bundle {@code n} are there and have plausible sizes. */
+    /** Checks that all files of bundle {@code n} exist and have plausible sizes. */
     void checkPresent(long n) {
         Path tile = file(new HashTree.TileId(0, n));
         checkLength(tile, tile.toFile().length(), TILE_BYTES, TILE_BYTES);
@@ -165,7 +165,7 @@ final class SealedFiles implements HashTree.SealedTiles {
         checkLength(privateParts, privateParts.toFile().length(), PrivateBundle.HEADER_BYTES, Long.MAX_VALUE);
     }
 
-    /** That the private bundle's file is as long as its header says. */
+    /** Checks that the private bundle's file length matches its header. */
     void checkPrivateLength(long n, PrivateBundle bundle) {
         Path file = TilePath.privateParts(folder, n);
         checkLength(file, file.toFile().length(), bundle.fileBytes(), bundle.fileBytes());
@@ -173,7 +173,7 @@ final class SealedFiles implements HashTree.SealedTiles {
 
     private void checkLength(Path file, long length, long least, long most) {
         if (length < least || length > most) {
-            if (!file.toFile().exists()) { // asked only now: a start asks for the length of every file
+            if (!file.toFile().exists()) { // checked only on failure, since startup calls this for every file
                 throw Damage.of(folder, file, 0, "it is missing");
             }
             throw Damage.of(folder, file, Math.min(length, most), "it has " + length + " bytes instead of " + least);

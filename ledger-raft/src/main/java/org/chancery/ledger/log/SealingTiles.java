@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.verify.Rfc6962;
 
-/** Writes the files of full tiles from the journal, bundle by bundle: private parts may be larger than memory. */
+/** Writes full tiles from the journal to files, one bundle at a time, since private parts may exceed memory. */
 final class SealingTiles {
 
-    /** A bundle of at most so many bytes is read at once. */
+    /** Largest bundle that is read in a single call. */
     static final long READ_AT_ONCE = 16 * 1024 * 1024L;
 
     private final Disk disk;
@@ -33,7 +33,7 @@ final class SealingTiles {
         this.firstLeaf = firstLeaf;
     }
 
-    /** @param slots all leaves of the journal, which fill tiles */
+    /** @param slots all leaves in the journal; they must fill whole tiles */
     void write(List<StoreState.Slot> slots, Map<HashTree.TileId, byte[]> hashTiles) throws IOException {
         Map<Path, Iterable<byte[]>> files = new LinkedHashMap<>();
         for (int from = 0; from < slots.size(); from += HashTree.WIDTH) {
@@ -56,7 +56,7 @@ final class SealingTiles {
         }
     }
 
-    /** The leaves of a full tile: its file of private parts is asked for first, then that of its entries. */
+    /** The leaves of one full tile. The private file must be requested before the entries file. */
     private final class Bundle {
         private final long first;
         private final List<StoreState.Slot> slots;
@@ -91,7 +91,7 @@ final class SealingTiles {
                     .iterator();
         }
 
-        /** One reading of the file: a seal of many small leaves would spend its time in thousands of them. */
+        /** Reads the bundle in one call, to avoid thousands of small reads. */
         private List<Leaf> together() {
             long start = slots.getFirst().position();
             try {
@@ -107,7 +107,7 @@ final class SealingTiles {
             }
         }
 
-        /** Reads each leaf whenever it is asked for. */
+        /** Returns a view that reads each leaf on access. */
         private List<Leaf> oneByOne() {
             return new AbstractList<>() {
                 @Override
@@ -123,7 +123,7 @@ final class SealingTiles {
         }
     }
 
-    /** The leaf in the frame at this position, checked. */
+    /** Reads and verifies the leaf in the frame at this position. */
     static Leaf read(Path folder, Journal journal, long position, long index) {
         try {
             return leaf(folder, journal.read(position), position, index);
@@ -139,7 +139,7 @@ final class SealingTiles {
         throw Damage.of(folder, folder.resolve("journal"), position, "leaf " + index + " does not match its checksum");
     }
 
-    /** The public part alone, checked by its hash. */
+    /** Reads only the public part and verifies it against the leaf hash. */
     static byte[] readPublic(Path folder, Journal journal, long position, long index, byte[] leafHash) {
         try {
             return journal.readPublicPart(position)

@@ -26,11 +26,11 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 
 /**
- * A named key in a file, that signs notes: Ed25519 unless another algorithm is asked for.
+ * A named, file-based key that signs notes; Ed25519 by default.
  *
- * <p>It lies in a PKCS#12 file; the password lies beside it in {@code <file>.password}. Both are readable by their
- * owner alone and are refused otherwise. The password keeps the key out of a copy of the one file; it does not protect
- * it from who can read the whole folder. Safe for use by several threads.
+ * <p>The key is stored in a PKCS#12 file, and its password in {@code <file>.password}. Both are rejected unless they
+ * are owner-only. The password protects against a leak of the key file alone, not against access to the whole
+ * directory. Thread-safe.
  */
 public final class SigningKey implements NoteSigner {
 
@@ -62,12 +62,12 @@ public final class SigningKey implements NoteSigner {
     }
 
     /**
-     * The key in this file; made there if the file does not exist.
+     * Loads the key from the file, creating it if missing.
      *
-     * @param role what the key is for, one word; the name of its entry in the file
+     * @param role the key's purpose in one word; used as the key store alias
      * @param name the key's name
-     * @throws LedgerException.Unavailable the file cannot be read, holds a key of another role or name, or others may
-     *     read it
+     * @throws LedgerException.Unavailable if the file is unreadable, holds a key with another role or name, or is
+     *     readable by others
      */
     public static SigningKey open(Path file, String role, String name) {
         return open(file, role, name, SignatureAlgorithm.ED25519);
@@ -92,9 +92,9 @@ public final class SigningKey implements NoteSigner {
     }
 
     /**
-     * Writes the key to another file too, under a password of the same kind.
+     * Copies the key to another file, with the same password protection.
      *
-     * @throws LedgerException.Unavailable the files cannot be written, or there is a key already
+     * @throws LedgerException.Unavailable if the files cannot be written or a key already exists
      */
     public void copyTo(Path file) {
         try {
@@ -144,7 +144,10 @@ public final class SigningKey implements NoteSigner {
         return new SigningKey(kind, store, role, password, name);
     }
 
-    /** PKCS#12 keeps keys with certificates; this one says nothing but the key's name, and for ever (RFC 5280 §4.1.2.5). */
+    /**
+     * Creates the certificate that PKCS#12 requires. It holds only the key's name and never expires (RFC 5280
+     * §4.1.2.5).
+     */
     private static X509Certificate certificate(KeyKind kind, String name, KeyPair pair)
             throws GeneralSecurityException, OperatorCreationException {
         X500Principal subject = subject(name);
@@ -167,7 +170,7 @@ public final class SigningKey implements NoteSigner {
         }
     }
 
-    /** The password first: a key whose password is missing would be lost. */
+    /** Writes the password first, because a key without its password would be lost. */
     private void writeTo(Path file) throws IOException, GeneralSecurityException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         store.store(bytes, password);

@@ -17,8 +17,8 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.verify.Rfc6962;
 
 /**
- * What {@link LogStore} guards. A change is written to the journal as a frame and then applied; opening the store
- * applies the frames it finds through the same method, and seals as after a change. Not synchronized: the store locks.
+ * The mutable state of a {@link LogStore}. Each change is written to the journal as a frame and then applied. Recovery
+ * applies frames and finalises tiles with the same code. Not thread-safe: guarded by the store's lock.
  */
 final class StoreState implements AutoCloseable {
 
@@ -39,11 +39,11 @@ final class StoreState implements AutoCloseable {
     record Slot(UUID id, long term, long position) {}
 
     /**
-     * When full tiles leave the journal: many at once, as what a seal costs are its syncs of the disk, which do not cost
-     * more for many files. Each store decides by itself; the tiles are the same.
+     * Determines when full tiles are moved out of the journal. They are batched because the cost is dominated by fsync,
+     * which barely depends on the number of files. Each store decides independently; the tiles are identical.
      *
-     * @param tiles so many full ones
-     * @param bytes or a journal of that length
+     * @param tiles number of full tiles that triggers it
+     * @param bytes journal length that triggers it
      */
     record Sealing(int tiles, long bytes) {
         static final Sealing USUAL = new Sealing(8, 32L * 1024 * 1024);
@@ -119,7 +119,7 @@ final class StoreState implements AutoCloseable {
                 new JournalFrame.Opening(LogStore.Applied.NOTHING, 0, new Hash(Rfc6962.empty()), List.of()));
     }
 
-    /** Presence and sizes of all sealed files; the edges and the root that the journal goes on from. */
+    /** Checks the presence and size of all finalised files, and the edges and root in the journal header. */
     private void checkSealed(JournalFrame.Opening opening) {
         for (long n = 0; n < base / HashTree.WIDTH; n++) {
             sealed.checkPresent(n);
@@ -137,8 +137,8 @@ final class StoreState implements AutoCloseable {
     }
 
     /**
-     * Only the last frame says that the Raft entry was applied: should the store be closed or cut between two of them,
-     * Raft applies the entry again, and those whose ids are here make no second leaf.
+     * Appends a Raft entry's records. Only the last frame marks the entry as applied, so after a crash between frames
+     * Raft reapplies it and the existing ids are deduplicated.
      */
     List<Long> append(LogStore.Applied entry, List<Entry> records) throws IOException {
         if (entry.index() <= lastApplied.index()) {
@@ -189,18 +189,18 @@ final class StoreState implements AutoCloseable {
         sealIfDue();
     }
 
-    /** Ends a change: only now can others read what it appended. */
+    /** Completes a write, making the appended data readable. */
     void finish() throws IOException {
         journal.flush();
         unfinished = false;
     }
 
-    /** Whether a change was begun and failed: then memory and disk may differ. */
+    /** Returns whether a write started but failed, so that memory and disk may differ. */
     boolean unfinished() {
         return unfinished;
     }
 
-    /** The only place where state changes, for what was just written and for what is read back alike. */
+    /** Applies a frame. This is the only place where state changes, both on write and on recovery. */
     private void apply(long position, JournalFrame frame) {
         switch (frame) {
             case JournalFrame.Opening opening -> requireInOrder(position == 0, position);
@@ -223,7 +223,7 @@ final class StoreState implements AutoCloseable {
         }
     }
 
-    /** Moves the leaves out of the journal: first all files, each whole, then the journal that follows. */
+    /** Moves leaves out of the journal: writes each tile file atomically, then replaces the journal. */
     private void sealIfDue() throws IOException {
         if (!sealing.due(slots.size(), journal.length())) {
             return;
@@ -291,7 +291,7 @@ final class StoreState implements AutoCloseable {
         }
     }
 
-    /** Each checked against the tree; a rotten private part spoils none of them. */
+    /** Reads public parts and verifies each against the tree. Corrupt private parts do not affect them. */
     List<byte[]> publicParts(long from, long to) {
         List<byte[]> parts = new ArrayList<>();
         long index = from;
@@ -319,12 +319,12 @@ final class StoreState implements AutoCloseable {
         return bundle.parts().get((int) (index % HashTree.WIDTH)).term();
     }
 
-    /** How many bundles are sealed. */
+    /** Returns the number of finalised bundles. */
     long bundles() {
         return base / HashTree.WIDTH;
     }
 
-    /** Reads a sealed bundle with its private part, and every tile that it completes, and checks them. */
+    /** Verifies a finalised bundle, its private parts and every tile that it completes. */
     void verifyBundle(long n) {
         long tiles = n + 1;
         tree.check(new HashTree.TileId(0, n));
@@ -344,7 +344,7 @@ final class StoreState implements AutoCloseable {
         }
     }
 
-    /** Leaves in tiles: whenever that changes, another journal takes the place of the one before. */
+    /** Returns the number of leaves in tiles. The journal is replaced whenever it changes. */
     long base() {
         return base;
     }
@@ -353,7 +353,7 @@ final class StoreState implements AutoCloseable {
         return journal.length();
     }
 
-    /** Reads the frame at this position of the journal and checks it; answers with the position of the next one. */
+    /** Verifies the journal frame at this position and returns the position of the next. */
     long verifyFrame(long position) {
         JournalFrame frame;
         try {

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * How much of the journal was fsynced. It tells a tail that was torn by a crash (beyond the mark: cut, Raft applies
- * those entries again) from damage to what was safe (before the mark: the store refuses to open).
+ * Records how much of the journal was fsynced. Corruption after the marker is a torn tail, which is truncated and
+ * reapplied by Raft. Corruption before it is damage, and the store fails to open.
  *
  * <p>File {@code synced}: {@code u64 base, u64 length, u32 CRC32C}, big-endian.
  *
- * @param base leaves in tiles when the journal it speaks of was begun
- * @param length bytes of that journal that were fsynced
+ * @param base number of leaves in tiles when the journal was created
+ * @param length fsynced bytes of that journal
  */
 record SyncMark(long base, long length) {
 

@@ -2,7 +2,9 @@ package org.chancery.ledger.log;
 
 import java.nio.file.Path;
 
-/** Names of tiles within a store, C2SP tlog-tiles: indices in groups of three digits, all but the last after 'x'. */
+/**
+ * Tile paths in a store, per C2SP tlog-tiles: indices in groups of three digits, all but the last prefixed with 'x'.
+ */
 public final class TilePath {
 
     private TilePath() {}
@@ -17,12 +19,12 @@ public final class TilePath {
         return folder.resolve("tile").resolve("entries").resolve(number(index));
     }
 
-    /** {@code private/<index>}, ours, numbered like the entry bundles. */
+    /** {@code private/<index>}, a Chancery extension numbered like the entry bundles. */
     static Path privateParts(Path folder, long index) {
         return folder.resolve("private").resolve(number(index));
     }
 
-    /** {@code private/ids/<group>}, ours. */
+    /** {@code private/ids/<group>}, a Chancery extension. */
     static Path ids(Path folder, long group) {
         return folder.resolve("private").resolve("ids").resolve(number(group));
     }

@@ -19,9 +19,9 @@ import org.chancery.ledger.Signing;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 
 /**
- * A P-256 key in a token (PKCS#11), which it never leaves if it was made there so. The token is asked for each signature; one that was away is opened
- * anew for the next one. A PIN that the token refused is not tried a second time, since tokens lock after a few tries.
- * Safe for use by several threads.
+ * A P-256 key in a PKCS#11 token, which it never leaves if generated as non-exportable. After a failure the token is
+ * reopened for the next signature. A rejected PIN is never retried, since tokens lock after a few attempts.
+ * Thread-safe.
  */
 public final class TokenKey implements NoteSigner {
 
@@ -41,10 +41,11 @@ public final class TokenKey implements NoteSigner {
     }
 
     /**
-     * The key in this token.
+     * Opens the key in the token.
      *
      * @param name the key's name
-     * @throws LedgerException.Unavailable the token is away, refuses the PIN or has no such key; the message says which
+     * @throws LedgerException.Unavailable if the token is unavailable, rejects the PIN or has no such key; the message
+     *     says which
      */
     public static TokenKey open(Signing.Token place, String name) {
         try {
@@ -150,7 +151,7 @@ public final class TokenKey implements NoteSigner {
                 e);
     }
 
-    /** The innermost reason: the token's own code, which its maker's handbook explains. */
+    /** Returns the root cause's message: the token's error code, documented by its vendor. */
     private static String reason(Throwable e) {
         Throwable innermost = e;
         while (innermost.getCause() != null) {

@@ -5,7 +5,7 @@ import java.util.List;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.verify.Rfc6962;
 
-/** Roots and proofs of RFC 9162 §2.1, made from the hashes that C2SP tlog-tiles keeps. */
+/** Computes RFC 9162 §2.1 roots and proofs from the hashes stored in C2SP tlog-tiles. */
 public final class TreeProofs {
 
     private static final int TILE_HEIGHT = 8;
@@ -27,7 +27,7 @@ public final class TreeProofs {
         return new Hash(size == 0 ? Rfc6962.empty() : range(0, size));
     }
 
-    /** RFC 9162 §2.1.3.1; {@code index} lies below {@code size}. */
+    /** RFC 9162 §2.1.3.1; {@code index} must be less than {@code size}. */
     public List<Hash> inclusion(long index, long size) {
         List<Hash> proof = new ArrayList<>();
         path(index, 0, size, proof);

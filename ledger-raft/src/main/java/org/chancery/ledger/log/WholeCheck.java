@@ -1,8 +1,8 @@
 package org.chancery.ledger.log;
 
 /**
- * Reads a store from its first bundle to the end of its journal, in steps between which it may change: of what is in
- * memory at once, a bundle is the most, or one frame. Not synchronized: the store locks each step.
+ * Verifies a store from its first bundle to the end of its journal, in steps between which the store may change. Holds
+ * at most one bundle or frame in memory. Not thread-safe: the store locks each step.
  */
 final class WholeCheck {
 
@@ -21,9 +21,9 @@ final class WholeCheck {
     }
 
     /**
-     * Checks what comes next: a bundle, also one that was sealed meanwhile, then a frame of the journal.
+     * Verifies the next bundle, including newly finalised ones, or else the next journal frame.
      *
-     * @return whether anything is left
+     * @return whether more steps remain
      */
     boolean step() {
         if (bundle < state.bundles()) {

@@ -17,15 +17,15 @@ import org.chancery.ledger.Backup;
 import org.chancery.ledger.raft.ClusterFile.Place;
 
 /**
- * What a member hands to a node that the log has let in: the keys of the log and of the group, the list of nodes, and the
- * files that lie directly in the data folder, which are alike on all nodes but for those whose names begin with {@code
- * node.}. Sealed for the certificate that the order names, so nobody else reads it, whoever asks.
+ * Sends an admitted node its initial files: the log and group keys, the node list and the top-level files of the data
+ * directory, which are the same on all nodes except for {@code node.*}. The response is encrypted for the certificate
+ * in the membership change, so only that node can read it.
  *
- * <p>Plain: number of files (2), then for each its path in the data folder (UTF), length (4) and bytes.
+ * <p>Plaintext format: number of files (2), then for each its path in the data directory (UTF), length (4) and bytes.
  */
 record Admission(Path data, NodeList nodes, VoterFolder own, SharedKeys keys) {
 
-    /** What members are asked under; the question is the node's name. */
+    /** The request topic; the payload is the node's name. */
     static final String TOPIC = "admission";
 
     /** In bytes. */
@@ -33,12 +33,12 @@ record Admission(Path data, NodeList nodes, VoterFolder own, SharedKeys keys) {
 
     static final String ACCOUNTS = "accounts.json";
 
-    /** The office's own holidays, by which deadlines are counted. */
+    /** Directory of the office's holiday calendars, used to compute deadlines. */
     private static final String CALENDARS = "calendars/";
 
     byte[] answer(byte[] question) {
         String id = new String(question, StandardCharsets.UTF_8);
-        // The list first: the keys may be newer than it, and the log brings its next change; never the other way round.
+        // Read the list first: the keys may be newer than it (the log updates it later), but never older.
         ClusterFile list = nodes.now();
         Place place = list.place(id).orElseThrow(() -> new IllegalArgumentException("there is no node " + id));
         return MemberKey.wrap(MemberKey.publicKey(place.certificate()), info(id), files(list, place));
@@ -61,7 +61,7 @@ record Admission(Path data, NodeList nodes, VoterFolder own, SharedKeys keys) {
         return write(files);
     }
 
-    /** Whether a file says whom a node believes, or what it promises to people. */
+    /** Returns whether a file determines whom a node trusts or which deadlines it promises. */
     static boolean decides(String file) {
         return file.equals(ACCOUNTS)
                 || file.startsWith(CALENDARS)
@@ -103,7 +103,7 @@ record Admission(Path data, NodeList nodes, VoterFolder own, SharedKeys keys) {
         return file.getFileName().toString();
     }
 
-    /** Accounts that are too long to be sent are sent empty, which no file of accounts is. */
+    /** Reads a file. An oversized accounts file is sent as empty, which a real one never is. */
     private static byte[] read(Path file) {
         if (file.toFile().length() > LONGEST_FILE) {
             return new byte[0];
@@ -126,7 +126,7 @@ record Admission(Path data, NodeList nodes, VoterFolder own, SharedKeys keys) {
         return bytes.toByteArray();
     }
 
-    /** Files by path; those of the data folder itself, of its {@code calendars} and of the node's {@code keys}, no others. */
+    /** Decodes the files by path. Accepts only top-level files, {@code calendars} and the node's {@code keys}. */
     static Map<String, byte[]> read(String id, byte[] plain) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(plain))) {

@@ -10,16 +10,16 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What members gave to one node that joins, by member. One of them may be in other hands and name an administrator of its
- * own: what decides whom the node believes counts only as two of them give it alike, byte for byte.
+ * The members' responses to a joining node. A compromised member could plant its own administrator, so critical files
+ * are accepted only if two members send identical bytes.
  *
- * @param decides which files have to be alike, by name
+ * @param decides selects, by name, the files that must match
  */
 record Admissions(Map<String, Map<String, byte[]>> answers, Predicate<String> decides) {
 
     private static final int ENOUGH = 2;
 
-    /** @param others how many members could have answered; of a single one, its word has to do */
+    /** @param others number of members that could respond; if there is only one, its response suffices */
     Optional<Map<String, byte[]>> agreed(int others) {
         int needed = Math.min(ENOUGH, others);
         return answers.values().stream()
@@ -31,7 +31,7 @@ record Admissions(Map<String, Map<String, byte[]>> answers, Predicate<String> de
                 .map(files -> withoutOdd(files, needed));
     }
 
-    /** Whatever else a node reads in its folder, one member alone does not put it there. */
+    /** Drops files that too few members sent, so that a single member cannot plant any file. */
     private Map<String, byte[]> withoutOdd(Map<String, byte[]> files, int needed) {
         Map<String, byte[]> kept = new TreeMap<>(files);
         kept.entrySet()
@@ -42,7 +42,9 @@ record Admissions(Map<String, Map<String, byte[]>> answers, Predicate<String> de
         return kept;
     }
 
-    /** The files that not all gave alike, each with who gave what: {@code accounts.json (voter-1 / voter-2, voter-3)}. */
+    /**
+     * Lists the differing files, with members grouped by version: {@code accounts.json (voter-1 / voter-2, voter-3)}.
+     */
     String differing() {
         Map<String, Map<Optional<ByteBuffer>, TreeSet<String>>> given = new TreeMap<>();
         answers.values().forEach(files -> deciding(files).keySet().forEach(file -> given.put(file, new HashMap<>())));

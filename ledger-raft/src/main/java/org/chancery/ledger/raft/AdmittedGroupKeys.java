@@ -12,24 +12,24 @@ import java.util.stream.Collectors;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Makes the group's keys in members' answers comparable, so that {@link Admissions} can count them as it counts other files.
- * Each member wraps them anew, and one that is being replaced was never given the newest.
+ * Normalises the group keys in join responses, so that {@link Admissions} can compare them like other files. Each
+ * member wraps the keys differently, and a member being replaced lacks the latest one.
  *
- * @param self the node that joins
- * @param list its file with the list of nodes
+ * @param self the joining node
+ * @param list its node list file
  */
 record AdmittedGroupKeys(GroupKeys.Member self, Path list) {
 
-    /** Of the file in an answer. */
+    /** Returns the path of the group key file in a response. */
     String path() {
         return self.id() + "/keys/" + self.folder().groupKeys().getFileName();
     }
 
     /**
-     * Whoever gave the same keys has the same bytes afterwards. One that is gone has those of the members that stay, if
-     * these agree and its own keys are the beginning of theirs; without them it has no say at all.
+     * Gives responses with equal keys equal bytes. A removed member counts as agreeing with the remaining members if
+     * they agree and its keys are a prefix of theirs. Without their agreement, its response is dropped.
      *
-     * @param answers by member
+     * @param answers responses by member
      */
     void makeAlike(Map<String, Map<String, byte[]>> answers) {
         Set<String> gone = answers.keySet().stream()
@@ -53,7 +53,7 @@ record AdmittedGroupKeys(GroupKeys.Member self, Path list) {
                                 Collections.indexOfSubList(keys, GroupKeys.given(self, own)) == 0 ? file : own)));
     }
 
-    /** By its own word, so that nobody can take another one's say. */
+    /** Uses the member's own node list, so that no member can disqualify another. */
     private boolean isGone(String member, Map<String, byte[]> files) {
         try {
             String text = new String(files.get(list.getFileName().toString()), StandardCharsets.UTF_8);

@@ -9,9 +9,9 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * Which keys of the log a node that joins takes from an {@link Admission}: those that {@code log.vkey} names, as two
- * members gave it alike. The other files about keys differ among honest nodes too, so none is taken on a member's word;
- * {@code log.keys} comes later, held against the node's own log ({@link KeyDesk}).
+ * Installs the log keys that a joining node receives from an {@link Admission}: only those listed in the
+ * {@code log.vkey} on which two members agree. Other key files differ even between honest nodes, so none is trusted.
+ * {@code log.keys} is fetched later and verified against the local log ({@link KeyDesk}).
  *
  * @param id the node's name
  */
@@ -19,20 +19,23 @@ record AdmittedKeys(Path data, String id) {
 
     static final String PUBLIC = "log.vkey";
 
-    /** Whether a file of this path holds a key of the log, or says which one signs or what became of it. */
+    /** Returns whether the path holds a log key, the active key pointer or the key history. */
     boolean isAbout(String path) {
-        String name = path.toLowerCase(Locale.ROOT); // as some file systems take it
+        String name = path.toLowerCase(Locale.ROOT); // some file systems are case-insensitive
         return name.startsWith(keys() + "log") || name.startsWith("log.") && !Admission.decides(path);
     }
 
-    /** Once {@code log.vkey} is written. For a key that nobody gave, the node asks when it runs ({@link KeySuccession}). */
+    /**
+     * Installs the keys after {@code log.vkey} is written. Missing keys are requested at runtime
+     * ({@link KeySuccession}).
+     */
     void take(Collection<Map<String, byte[]>> answers) {
         VoterFolder folder = new VoterFolder(data.resolve(id));
         for (SignatureAlgorithm algorithm : SignatureAlgorithm.values()) {
             KeyFiles line = new KeyFiles(data, algorithm);
             line.published().ifPresent(key -> {
                 String file = given(line, key, answers, folder).orElseGet(line::fresh);
-                line.succeed(new KeyFiles.Next(file, key), key, folder); // removes whatever else was sent
+                line.succeed(new KeyFiles.Next(file, key), key, folder); // deletes any other key files that were sent
             });
         }
     }

@@ -16,8 +16,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.raft.Proposing.Asked;
 
 /**
- * One voter's way to append to one ledger: make sure of leadership and a majority first, then propose and wait.
- * Whatever goes wrong before the entry enters the Raft log is definite; afterwards it is {@link LedgerException.UnknownOutcome}.
+ * Appends to one ledger on one voter: checks leadership and quorum, then proposes and waits. A failure before the entry
+ * enters the Raft log is definite; a later one is {@link LedgerException.UnknownOutcome}.
  */
 final class Appending {
 
@@ -29,7 +29,7 @@ final class Appending {
 
     /**
      * @param timeout for the whole append
-     * @param running whether a peer is not known to be stopped
+     * @param running false for peers known to be stopped
      */
     Appending(LeafDelivery delivery, Duration timeout, Predicate<String> running) {
         this.delivery = delivery;
@@ -41,7 +41,7 @@ final class Appending {
         return together(member, List.of(entry), decidedIn).getFirst();
     }
 
-    /** Many, of which only so many wait at a time, whoever appends them. */
+    /** Appends a batch, limiting the number of in-flight entries across all callers. */
     List<Committed> append(LedgerMember member, List<Entry> entries, long decidedIn) {
         List<Committed> committed = new ArrayList<>(entries.size());
         for (int from = 0; from < entries.size(); from += Ledger.MAX_UNDER_WAY) {
@@ -80,7 +80,7 @@ final class Appending {
             }
             return propose(member, entries, decidedIn, deadline);
         } catch (LedgerException.NoQuorum | LedgerException.StaleTerm refusal) {
-            // Only now: looking first would have every caller wait while a full tile is written.
+            // Look up duplicates only now: doing it first would block every caller while tiles are written.
             return entries.stream()
                     .map(entry -> member.store().find(entry.id()).orElseThrow(() -> refusal))
                     .toList();
@@ -110,7 +110,7 @@ final class Appending {
         proposing.propose(begun);
         List<Committed> committed = new ArrayList<>(entries.size());
         Optional<LedgerException> failure = Optional.empty();
-        for (Asked asked : waits) { // each to its end, also behind one that failed: nobody else would end its wait
+        for (Asked asked : waits) { // await all of them, even after a failure: nothing else would complete them
             try {
                 committed.add(ended(asked, deadline));
             } catch (LedgerException e) {
@@ -136,7 +136,7 @@ final class Appending {
         return asked.answer().ended();
     }
 
-    /** Ends the wait, unless the leaf has come in the meantime. */
+    /** Fails a pending append, unless it has been committed in the meantime. */
     private void giveUp(Proposal proposal, AwaitedAppend wait, Throwable cause) {
         LedgerException refusal = wait.withdraw()
                 ? new LedgerException.NoQuorum("the leader could not accept the entry: " + cause)

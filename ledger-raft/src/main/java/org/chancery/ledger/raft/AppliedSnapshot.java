@@ -5,7 +5,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
-/** Tells Raft how far a voter's own durable store reaches. It names no files: a peer copies leaves, not files. */
+/** Reports to Raft how far a voter's store is durable. It lists no files, since peers copy leaves instead. */
 record AppliedSnapshot(TermIndex termIndex) implements SnapshotInfo {
 
     @Override

@@ -10,9 +10,9 @@ import org.chancery.ledger.Committed;
 import org.chancery.ledger.LedgerException;
 
 /**
- * One record that a local caller waits for. It ends exactly once, by the log or by the caller giving up, so that a
- * leaf goes to the waiting caller or to the follower and never to both. Whether the record had entered the Raft log
- * by then is decided just as atomically: giving up before means that it never will.
+ * An append that a local caller is waiting for. It completes exactly once, by commit or by the caller giving up, so a
+ * leaf goes to either the caller or the commit listener. Entering the Raft log is equally atomic: a record withdrawn
+ * beforehand never enters it.
  */
 final class AwaitedAppend {
 
@@ -25,22 +25,22 @@ final class AwaitedAppend {
     private final CompletableFuture<Committed> outcome = new CompletableFuture<>();
     private final AtomicReference<Step> step = new AtomicReference<>(Step.ASKED);
 
-    /** The entry is about to enter the Raft log; false if the caller has withdrawn it: it must not enter. */
+    /** Marks the entry as entering the Raft log. Returns false if it was withdrawn and must not enter. */
     boolean propose() {
         return step.compareAndSet(Step.ASKED, Step.PROPOSED) || step.get() == Step.PROPOSED;
     }
 
-    /** The entry has not entered the log: giving up is certain again. */
+    /** Records that the entry did not enter the log, so it can be withdrawn again. */
     void notProposed() {
         step.compareAndSet(Step.PROPOSED, Step.ASKED);
     }
 
-    /** Whether its caller still waits for an answer. */
+    /** Returns whether the caller is still waiting. */
     boolean wanted() {
         return !withdrawn() && !outcome.isDone();
     }
 
-    /** Whether its caller gave up before it entered the log. */
+    /** Returns whether the caller gave up before the entry entered the log. */
     boolean withdrawn() {
         return step.get() == Step.WITHDRAWN;
     }
@@ -50,17 +50,17 @@ final class AwaitedAppend {
         return step.compareAndSet(Step.ASKED, Step.WITHDRAWN) || step.get() == Step.WITHDRAWN;
     }
 
-    /** @return whether the caller still waited and now has the answer */
+    /** @return whether the caller was still waiting and received the result */
     boolean answer(Committed committed) {
         return outcome.complete(committed);
     }
 
-    /** Ends the wait with a refusal, unless it has ended already. */
+    /** Fails the append, unless it has already completed. */
     void refuse(LedgerException refusal) {
         outcome.completeExceptionally(refusal);
     }
 
-    /** @throws TimeoutException if nothing ended the wait in time; the caller then gives up by {@link #refuse} */
+    /** @throws TimeoutException on timeout; the caller must then call {@link #refuse} */
     Committed await(long nanos) throws TimeoutException, InterruptedException {
         try {
             return outcome.get(nanos, TimeUnit.NANOSECONDS);
@@ -69,7 +69,7 @@ final class AwaitedAppend {
         }
     }
 
-    /** What the wait ended with. */
+    /** Returns the result of the completed append, or throws its error. */
     Committed ended() {
         try {
             return outcome.join();

@@ -16,28 +16,28 @@ import org.chancery.ledger.verify.Siblings;
 import org.chancery.ledger.verify.Transitions;
 
 /**
- * Where a backup ends in each ledger, so that no entry in it rests on one that is not (ADR 0029).
+ * Computes where a backup ends in each ledger, so that no included entry depends on an excluded one (ADR 0029).
  *
- * <p>A shard's entry may rest, without saying so, on all that the main ledger had committed before it. So the shards' ends
- * are taken first, then the main ledger's. Each shard is then lengthened just to the last entry that is cited or anchored
- * within the cut. That entry is older than the one that names it, so it needs no more of the main ledger, and the search
- * ends however busy the ledgers are.
+ * <p>A shard entry may implicitly depend on everything the main ledger committed before it, so shard sizes are captured
+ * first, then the main ledger's. Each shard is then extended to the last entry cited or anchored within the cut. That
+ * entry is older than the one referencing it and needs no more of the main ledger, so the search terminates under any
+ * load.
  */
 final class BackupCut {
 
-    /** What citations call the main ledger. */
+    /** The main ledger's name in citations. */
     private static final String CITED_MAIN = "main";
 
     private final BackupSource source;
     private final Map<String, Long> sizes = new HashMap<>();
 
-    /** Of the main ledger and each shard: the leaves before this one name nothing beyond the cut. */
+    /** For the main ledger and each shard, the index below which no leaf references anything beyond the cut. */
     private final Map<String, Long> settled = new TreeMap<>();
 
     private final boolean current;
     private final CheckpointNote main;
 
-    /** @param before the backup that is added to */
+    /** @param before the existing backup being extended */
     BackupCut(BackupSource source, List<SideFolder> sides, BackupFolder before) throws IOException {
         this.source = source;
         for (SideFolder side : sides) {
@@ -53,7 +53,7 @@ final class BackupCut {
         }
         settled.put(MAIN, source.size(MAIN));
         current = takesPresentEnds(sides);
-        if (!current) { // this voter's main ledger may be behind its shards: they count as far as it names them
+        if (!current) { // the local main ledger may lag behind its shards: include them only as far as it references them
             Map<String, byte[]> files = before.manifest().map(before::files).orElseGet(TreeMap::new);
             sizes.replaceAll((name, size) -> BackupFolder.cut(files, name).orElse(0L));
             settled.replaceAll((name, size) -> sizes.getOrDefault(name, 0L));
@@ -69,12 +69,12 @@ final class BackupCut {
         return main;
     }
 
-    /** Of a shard just so many leaves count; of another side ledger at least so many. */
+    /** Returns the number of leaves to include: exact for a shard, a minimum for other side ledgers. */
     long size(String side) {
         return sizes.get(side);
     }
 
-    /** False if shards may end early, since no majority answered. */
+    /** Returns false if shards may be cut short because no majority responded. */
     boolean isCurrent() {
         return current;
     }

@@ -30,22 +30,22 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * The folder of a node's backup. It holds no key of a person (ADR 0006).
+ * The directory of a node's backup. It contains no subject keys (ADR 0006).
  *
  * <ul>
- *   <li>{@code store}: the ledger, a {@link LogStore} that each backup adds to
- *   <li>{@code sides/NAME}: each side ledger, in the same way
- *   <li>{@code files-DIGEST.zip}: what else the node keeps, by path: accounts, policies, settings, the voter's keys
- *   <li>{@code manifest}: what the newest backup consists of; written last, so that one that was broken off leaves the
- *       one before whole
+ *   <li>{@code store}: the ledger, a {@link LogStore} that each backup extends
+ *   <li>{@code sides/NAME}: each side ledger, likewise
+ *   <li>{@code files-DIGEST.zip}: the node's other files: accounts, policies, settings and the voter's keys
+ *   <li>{@code manifest}: describes the latest backup; written last, so an interrupted backup leaves the previous one
+ *       intact
  * </ul>
  */
 record BackupFolder(Path root) {
 
-    /** Among the files: before a side ledger's name, up to which of its checkpoints it was copied. */
+    /** Archive path prefix of the checkpoint up to which a side ledger was copied. */
     static final String SIDES = "sides/";
 
-    /** Among the files: behind a shard's name, how many of its entries are restored, see {@link BackupCut}. */
+    /** Archive path suffix of the number of shard entries to restore; see {@link BackupCut}. */
     static final String CUT = ".cut";
 
     private static final String HEAD = "chancery backup 1";
@@ -56,12 +56,12 @@ record BackupFolder(Path root) {
             Pattern.DOTALL);
 
     /**
-     * What a backup says of itself.
+     * Describes a backup.
      *
-     * @param voter whose keys it holds
-     * @param ofCluster whether that is a cluster's node
-     * @param files SHA-256 of the archive of files, in hex
-     * @param checkpoint the log's size, root and time, as the log signed them
+     * @param voter the voter whose keys it holds
+     * @param ofCluster whether that voter is a cluster node
+     * @param files SHA-256 of the file archive, in hex
+     * @param checkpoint the log's signed size, root and time
      */
     record Manifest(String voter, boolean ofCluster, String files, CheckpointNote checkpoint) {
 
@@ -88,7 +88,7 @@ record BackupFolder(Path root) {
         return root.resolve("files-" + digest.substring(0, 16) + ".zip");
     }
 
-    /** Whether something lies there that is no backup. */
+    /** Returns whether the directory holds something other than a backup. */
     boolean isForeign() {
         if (!Files.isDirectory(root) || Files.exists(manifestFile()) || Files.exists(store())) {
             return false;
@@ -121,9 +121,9 @@ record BackupFolder(Path root) {
     }
 
     /**
-     * From now on the folder is this backup.
+     * Atomically makes this backup the current one.
      *
-     * @param beside writes what belongs to it and lies elsewhere; all that needs room here has it by then
+     * @param beside writes the parts stored elsewhere; runs after all space needed here has been allocated
      */
     void publish(Manifest manifest, byte[] archive, Runnable beside) throws IOException {
         VoterFolder.writeDurably(archive(manifest.files()), archive);
@@ -135,12 +135,12 @@ record BackupFolder(Path root) {
             for (Path old : all.filter(file -> file.getFileName().toString().matches("files-[0-9a-f]{16}\\.zip"))
                     .filter(file -> !file.equals(archive(manifest.files())))
                     .toList()) {
-                Files.delete(old); // a key that was replaced, or a name that was erased, must not live on here
+                Files.delete(old); // replaced keys and erased names must not survive here
             }
         }
     }
 
-    /** @throws LedgerException.Unavailable if they are not as they were written */
+    /** @throws LedgerException.Unavailable if the archive is missing or altered */
     SortedMap<String, byte[]> files(Manifest manifest) {
         Path archive = archive(manifest.files());
         byte[] bytes = VoterFolder.read(archive).orElseThrow(() -> unusable(archive + " is missing", null));
@@ -159,18 +159,18 @@ record BackupFolder(Path root) {
                 "The backup cannot be used: " + what + ". Nothing was restored; use another copy of the backup", cause);
     }
 
-    /** How many entries of a side ledger are restored; empty if all. */
+    /** Returns the number of side ledger entries to restore; empty for all. */
     static Optional<Long> cut(Map<String, byte[]> files, String side) {
         return Optional.ofNullable(files.get(SIDES + side + CUT))
                 .map(bytes -> Long.valueOf(new String(bytes, StandardCharsets.US_ASCII)));
     }
 
-    /** Whether a key among the files signed it in this log's name. */
+    /** Returns whether an archived key signed the checkpoint under this log's name. */
     static boolean isSigned(Map<String, byte[]> files, CheckpointNote checkpoint, String log) {
         return keys(files).anyMatch(key -> checkpoint.signedBy(key.named(log)));
     }
 
-    /** Of the log, as its files tell them. */
+    /** Returns the log's verifier keys from the archive. */
     static Stream<VerifierKey> keys(Map<String, byte[]> files) {
         return new String(files.getOrDefault("log.vkey", new byte[0]), StandardCharsets.UTF_8)
                 .lines()
@@ -190,7 +190,7 @@ record BackupFolder(Path root) {
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 ZipEntry entry = new ZipEntry(file.getKey());
-                entry.setTime(0); // the same files make the same archive
+                entry.setTime(0); // keeps the archive deterministic
                 zip.putNextEntry(entry);
                 zip.write(file.getValue());
             }
@@ -213,7 +213,7 @@ record BackupFolder(Path root) {
         return files;
     }
 
-    /** Id of the log's first record, which tells it from other logs whatever its key is by now; nil if it has none. */
+    /** Returns the id of the first record, which identifies the log across key changes; nil if the log is empty. */
     UUID firstRecord() {
         try (LogStore log = LogStore.open(store())) {
             return log.size() == 0 ? new UUID(0, 0) : log.leaf(0).id();
@@ -221,10 +221,10 @@ record BackupFolder(Path root) {
     }
 
     /**
-     * Keys of persons as they lie elsewhere.
+     * The separately stored subject keys.
      *
-     * @param log its {@link #firstRecord}
-     * @param size of the log at that moment
+     * @param log the log's {@link #firstRecord}
+     * @param size the log's size when they were written
      */
     record PersonKeysFile(UUID log, long size, PersonKeyTable table) {
 

@@ -23,8 +23,8 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.CheckpointNote;
 
 /**
- * Copies a running node, see {@link Backup#make}. It asks a voter as the others do when they fell behind, with that
- * voter's own key: nothing of the node waits, and only entries that the last backup lacks are sent.
+ * Backs up a running node; see {@link Backup#make}. It fetches leaves from a voter as a lagging peer would, using that
+ * voter's key. The node is never blocked, and only entries missing from the last backup are transferred.
  */
 public final class BackupMaking {
 
@@ -42,7 +42,7 @@ public final class BackupMaking {
         return make(config, target, personKeys, settings, BackupSource.PATIENCE);
     }
 
-    /** @param majority how long one is waited for, which shards and keys of persons want */
+    /** @param majority time to wait for a quorum, which shards and subject keys need */
     static Backup.Made make(
             QuorumConfig config, Path target, Optional<Path> personKeys, String settings, Duration majority) {
         if (personKeys
@@ -90,7 +90,7 @@ public final class BackupMaking {
         throw silence;
     }
 
-    /** Where it listens says its folder, of a cluster's node the list of nodes. */
+    /** Reads the voter's address from its directory or, in a cluster, from the node list. */
     private Membership membership(VoterSlot slot) {
         return seats.nodes()
                 .map(NodeList::membership)
@@ -104,7 +104,7 @@ public final class BackupMaking {
 
     private Backup.Made from(BackupSource source, Optional<Path> personKeys, String settings) throws IOException {
         VoterSlot slot = source.slot();
-        source.size(BackupSource.MAIN); // also if nothing is new, it has to run
+        source.size(BackupSource.MAIN); // the voter must be running even if nothing is new
         List<SideFolder> sides = source.sides();
         BackupCut cut = new BackupCut(source, sides, target);
         CheckpointNote checkpoint = cut.main();
@@ -112,7 +112,7 @@ public final class BackupMaking {
         Map<String, byte[]> files = new TreeMap<>();
         List<CheckpointNote> signed = new ArrayList<>(List.of(checkpoint));
         long beyond = 0;
-        for (SideFolder side : sides) { // after the main one: its anchors speak of what is there
+        for (SideFolder side : sides) { // after the main ledger, so that everything it anchors is included
             CheckpointNote reached = copySide(source, side, cut.size(side.name()), files);
             signed.add(reached);
             beyond += side.shardSince().isPresent() ? reached.head().size() - cut.size(side.name()) : 0;
@@ -122,7 +122,7 @@ public final class BackupMaking {
         }
         UUID log = target.firstRecord();
         VoterFolder.closeFiles(target.root());
-        // After the leaves: whose key was erased by then is in none of the two.
+        // After the leaves, so that every erasure they record is reflected in the keys.
         RaftGroupId ofPersons = source.membership().personsGroup();
         boolean doubtful = personKeys.isPresent() && !source.catchesUp(ofPersons);
         Optional<byte[]> persons = personKeys.isEmpty()
@@ -130,7 +130,7 @@ public final class BackupMaking {
                 : Optional.of(new BackupFolder.PersonKeysFile(
                                 log, checkpoint.head().size(), PersonKeyCopy.from(source.of(ofPersons), source.peer()))
                         .encode());
-        // The keys last: they open all that was sealed until now.
+        // Keys last, so that they decrypt everything copied so far.
         addFiles(files, slot, settings);
         if (!signed.stream().allMatch(note -> BackupFolder.isSigned(files, note, note.origin()))) {
             throw new IOException("the log's key was changed in the meantime; repeat the command");
@@ -143,7 +143,7 @@ public final class BackupMaking {
         return new Backup.Made(checkpoint.checkpoint(), fresh, slot.id(), cut.isCurrent() ? 0 : beyond, doubtful);
     }
 
-    /** Up to a checkpoint that covers the cut, and so proves it. */
+    /** Copies a side ledger up to a checkpoint that covers, and thus proves, the cut. */
     private CheckpointNote copySide(BackupSource source, SideFolder side, long cut, Map<String, byte[]> files)
             throws IOException {
         String path = BackupFolder.SIDES + side.name();
@@ -166,7 +166,7 @@ public final class BackupMaking {
         }
     }
 
-    /** @return how many the backup lacked */
+    /** @return the number of leaves added */
     private long copyLeaves(BackupSource source, String ledger, CheckpointNote checkpoint, Path into)
             throws IOException {
         VoterFolder.createOwnerOnly(target.root(), into.getParent(), into);
@@ -188,7 +188,7 @@ public final class BackupMaking {
         }
     }
 
-    /** All that the node keeps in files of its own, the voter's keys among them. */
+    /** Adds the node's other files, including the voter's keys. */
     private void addFiles(Map<String, byte[]> files, VoterSlot slot, String settings) {
         add(files, config.data(), "");
         add(files, config.data().resolve("calendars"), "calendars/");

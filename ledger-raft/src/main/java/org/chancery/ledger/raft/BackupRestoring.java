@@ -26,20 +26,20 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.ProofVerifier;
 
 /**
- * Makes a node from its backup, see {@link Backup#restore}. All is made beside the data folder and takes its place in one
- * step.
+ * Restores a node from its backup; see {@link Backup#restore}. The data directory is built under a temporary name and
+ * then renamed.
  *
- * <p><b>Votes.</b> What a voter had acknowledged after the backup it has forgotten. A cluster's node therefore gets no Raft
- * log: it has no vote until the leader has told it of the group, as one whose folder was lost ({@link VoterStart}). The
- * voters of a single node are all made from the same entries and begin their Raft log anew, together, in the terms after
- * those of the backup.
+ * <p><b>Votes.</b> A restored voter has lost what it acknowledged after the backup. A cluster node therefore gets no
+ * Raft log and cannot vote until the leader has sent it the group configuration, like a node that lost its directory
+ * ({@link VoterStart}). The voters of a standalone node are all built from the same entries and start a new Raft log
+ * together, in a term later than any in the backup.
  */
 public final class BackupRestoring {
 
-    /** Few: each may hold a megabyte of a document. */
+    /** Small, because each leaf may hold a megabyte of a document. */
     private static final int LEAVES_AT_ONCE = 32;
 
-    /** They name witnesses whose keys are gone: a new node has new ones. */
+    /** These files name witnesses whose keys are lost; a restored node has new ones. */
     private static final Set<String> OF_WITNESSES = Set.of("witnesses.policy", "sealing.policy");
 
     private static final String ASIDE = ".before-restore";
@@ -68,7 +68,7 @@ public final class BackupRestoring {
         requireEmpty(data);
         Path next = data.resolveSibling(data.getFileName() + ".restoring");
         try {
-            RaftLogFiles.delete(next); // of one that was broken off
+            RaftLogFiles.delete(next); // left over from an interrupted restore
             VoterFolder.createOwnerOnly(next);
             OptionalLong lost = restoring.buildOrRemove(next, persons, newer);
             Files.deleteIfExists(data);
@@ -87,7 +87,7 @@ public final class BackupRestoring {
         }
     }
 
-    /** What cannot be finished holds keys already. */
+    /** Builds the directory, and deletes it on failure because it may already contain keys. */
     private OptionalLong buildOrRemove(Path data, Optional<PersonKeyTable> persons, Optional<CheckpointNote> newer) {
         try {
             return build(data, persons, newer);
@@ -133,7 +133,7 @@ public final class BackupRestoring {
         }
     }
 
-    /** An older table would bring keys back that were erased since; a newer one lacks none that the backup needs. */
+    /** Reads the subject keys. An older file is rejected, as it could revive erased keys; a newer one is sufficient. */
     private PersonKeyTable personKeys(Path file) {
         try {
             BackupFolder.PersonKeysFile kept = BackupFolder.PersonKeysFile.decode(Files.readAllBytes(file));
@@ -154,7 +154,7 @@ public final class BackupRestoring {
         }
     }
 
-    /** @return how many entries the log had beyond the backup, if somebody knows */
+    /** @return the number of entries the log had beyond the backup, if known */
     private OptionalLong build(Path data, Optional<PersonKeyTable> persons, Optional<CheckpointNote> newer) {
         List<VoterFolder> voters = alone
                 ? IntStream.rangeClosed(1, config.ports().size())
@@ -184,10 +184,10 @@ public final class BackupRestoring {
     }
 
     /**
-     * Leaf by leaf, so that each is hashed again.
+     * Copies leaf by leaf, so that each is rehashed.
      *
-     * @param size how many of those that were signed
-     * @return the term of the last one
+     * @param size number of the signed leaves to copy
+     * @return the term of the last leaf
      */
     private static long copyLeaves(
             Path kept, CheckpointNote reached, long size, List<Path> into, Optional<CheckpointNote> newer) {
@@ -229,7 +229,7 @@ public final class BackupRestoring {
                 || ProofVerifier.consistent(part, whole, proving.consistencyProof(part.size(), whole.size()));
     }
 
-    /** Each is signed with the main ledger's keys, by its own name. */
+    /** Copies the side ledgers. Each is signed with the main ledger's keys under its own name. */
     private void copySides(List<VoterFolder> voters) {
         files.tailMap(BackupFolder.SIDES).forEach((path, bytes) -> {
             if (!path.startsWith(BackupFolder.SIDES)
@@ -262,7 +262,7 @@ public final class BackupRestoring {
         });
     }
 
-    /** A shard's engine relies on terms as the main one's does; Raft must be told who votes in a group that has one. */
+    /** Sets a shard's term, on which its engine relies, and its initial voters, which Raft needs once a term exists. */
     private void foundAfter(long term, String shard, List<VoterFolder> voters) {
         beginAfter(term, new Membership(config.origin(), List.of()).sideGroup(shard), voters);
         List<String> founders = voters.stream()
@@ -296,7 +296,7 @@ public final class BackupRestoring {
         });
     }
 
-    /** The log's keys as they were; the group's wrapped anew, since each voter gets a key of its own that nobody had. */
+    /** Copies the log keys unchanged and re-wraps the group keys, since each voter gets a new member key. */
     private void shareKeys(Path data, List<VoterFolder> voters) {
         VoterFolder old = new VoterFolder(data.resolve("backup"));
         VoterFolder.createOwnerOnly(old.root(), old.keys());
@@ -323,7 +323,7 @@ public final class BackupRestoring {
         RaftLogFiles.delete(old.root());
     }
 
-    /** A term never comes twice in a log: who leads next does so in a later one. */
+    /** Stores the last term, so that the next leader uses a later one and no term repeats in the log. */
     private static void beginAfter(long term, RaftGroupId group, List<VoterFolder> voters) {
         for (VoterFolder voter : voters) {
             Path current = VoterStart.log(voter, group);

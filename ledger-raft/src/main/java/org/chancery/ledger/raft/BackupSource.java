@@ -16,14 +16,14 @@ import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
 
 /**
- * The running voter of which a backup is made, perhaps in another process. Its ledgers go by their names, the main one by
+ * The running voter being backed up, possibly in another process. Ledgers are addressed by name, the main one by
  * {@link #MAIN}.
  *
- * @param majority how long one is waited for
+ * @param majority time to wait for a quorum
  */
 record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Duration majority) {
 
-    /** No side ledger can be called so. */
+    /** Not a valid side ledger name. */
     static final String MAIN = "";
 
     static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -42,24 +42,24 @@ record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Du
         return (peer, request) -> lines.ask(group, RaftPeerId.valueOf(peer), request, PATIENCE);
     }
 
-    /** Without those that have signed nothing yet: there nobody was promised anything. */
+    /** Lists the side ledgers, except those without a checkpoint, which have promised nothing yet. */
     List<SideFolder> sides() {
         return SideFolder.of(slot.folder()).stream()
                 .filter(side -> Files.exists(side.checkpoint()))
                 .toList();
     }
 
-    /** How many leaves it has, which may be fewer than are committed. */
+    /** Returns the voter's leaf count, which may be less than the committed count. */
     long size(String ledger) throws IOException {
         return LeafCopy.size(of(group(ledger)), peer());
     }
 
-    /** Some leaves from this one on, which it must have. */
+    /** Reads a batch of leaves from this index, which the voter must have. */
     List<Leaf> leaves(String ledger, long from) throws IOException {
         return LeafCopy.leaves(of(group(ledger)), peer(), from);
     }
 
-    /** Waits until it has all that the group has committed by now; false if no majority tells how much that is. */
+    /** Waits until the voter has everything committed so far; false if no majority confirms the commit index. */
     boolean catchesUp(RaftGroupId group) {
         ByteString question = group.equals(membership.personsGroup()) ? ByteString.EMPTY : LeafCopy.noLeaves();
         long deadline = System.nanoTime() + majority.toNanos();
@@ -75,7 +75,7 @@ record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Du
         }
     }
 
-    /** Its newest checkpoint, once that has at least so many leaves. */
+    /** Waits for a checkpoint of at least this size and returns the latest. */
     CheckpointNote signed(String ledger, long size) throws IOException {
         Path file =
                 ledger.equals(MAIN) ? slot.folder().checkpoint() : new SideFolder(slot.folder(), ledger).checkpoint();
@@ -101,7 +101,7 @@ record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Du
         }
     }
 
-    /** @return whether to go on */
+    /** @return whether to keep waiting */
     private static boolean pause(long deadline) {
         LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         return System.nanoTime() < deadline && !Thread.currentThread().isInterrupted();

@@ -16,24 +16,24 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
 /**
  * Brings a follower up to date in two cases where Ratis 3.3.0 does not.
  *
- * <p><b>Its snapshot ends just where the leader's Raft log begins.</b> Ratis asks it to install a snapshot, hears that
- * it has it already, and asks again, without end and several thousand times a second: the follower never gets an entry
- * (RATIS-2500). It is no rare case here, since segments end, and are purged, where a term does, and that is where a
- * voter stops. What follows a snapshot may be sent without the entry before it, for a snapshot holds committed entries
- * only. To be removed with the next Ratis.
+ * <p><b>The follower's snapshot ends exactly where the leader's Raft log starts.</b> Ratis requests a snapshot
+ * installation, learns that it is already installed, and repeats this thousands of times a second without ever sending
+ * an entry (RATIS-2500). This is common here, because segments end and are purged at term boundaries, which is also
+ * where voters stop. A snapshot holds only committed entries, so the next entry can safely be sent without its
+ * predecessor. Remove this workaround with the next Ratis release.
  *
- * <p><b>Its disk was lost.</b> Ratis takes it that a follower keeps for ever what it once acknowledged, and goes on
- * from there whatever the follower says, until another leader is elected. Here a leader believes a follower that lacks
- * what it had acknowledged: it is sent from where it says, and what it had acknowledged counts for no majority.
+ * <p><b>The follower lost its disk.</b> Until the next election, Ratis assumes that a follower still has everything it
+ * acknowledged. This appender instead resends from the index the follower reports and stops counting its earlier
+ * acknowledgements.
  *
- * <p>Besides it rests where Ratis does not: with no stream to a follower and nothing to send, that tries without a pause
- * until the next heartbeat, on a whole processor, just when a node has failed.
+ * <p>It also backs off when idle. With no stream to a follower and nothing to send, Ratis spins on a full core until
+ * the next heartbeat, just when a node has failed.
  */
 final class CatchUpAppender extends GrpcLogAppender {
 
     private static final long REST_MILLIS = 10;
 
-    /** Where the log ended when the last attempt found nothing to send. */
+    /** The log's next index when the last attempt found nothing to send. */
     private volatile long fruitlessAt = RaftLog.INVALID_LOG_INDEX;
 
     /** Hides the intermediate values of {@link #rewindTo} from the sending thread. */
@@ -99,16 +99,16 @@ final class CatchUpAppender extends GrpcLogAppender {
     }
 
     /**
-     * A new node refuses heartbeats while it copies, and such an answer may arrive after the one that the copy is complete.
-     * Believed, it would keep the node from its vote until the next entry, since a heartbeat acknowledges nothing. What a
-     * node without a vote has counts for no majority, so nothing is risked.
+     * Returns whether a rejection may be stale. A new node rejects heartbeats while copying, and such a reply can
+     * arrive after the copy completed. Acting on it would delay the node's promotion until the next entry, since
+     * heartbeats acknowledge nothing. Ignoring it is safe, because a non-voting node does not count towards a majority.
      */
     private boolean mayBeLate(long requestFirst) {
         return requestFirst == RaftLog.INVALID_LOG_INDEX
                 && getServer().getRaftConf().getPeer(getFollowerId()) == null;
     }
 
-    /** gRPC with this appender; Ratis makes one by its class name. */
+    /** The gRPC transport with this appender; Ratis instantiates it by class name. */
     public static final class Rpc implements RpcType {
 
         @Override

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs the newest head once it has advanced, on a thread of its own: at once if somebody waits for it, otherwise so
- * that leaves committed within {@link #BATCH} share a signature. Each checkpoint also goes to a file, as a whole. What
- * fails is tried again after {@link #AGAIN}; that a disk is full keeps no checkpoint from those who wait for it.
+ * Signs the latest tree head on a background thread: immediately if a caller is waiting, otherwise once per
+ * {@link #BATCH}. Each checkpoint is also written atomically to a file. Failures are retried after {@link #AGAIN}; a
+ * full disk does not delay waiting callers.
  */
 final class CheckpointSigner implements AutoCloseable {
 
@@ -50,8 +50,9 @@ final class CheckpointSigner implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param key asked for each checkpoint; without one, the last checkpoint that was signed here stays the newest, if there is any
-     * @param signed is told of each checkpoint and must return quickly
+     * @param key called for each checkpoint; while it has no key, the last locally signed checkpoint (if any) remains
+     *     the latest
+     * @param signed notified of each checkpoint; must return quickly
      */
     CheckpointSigner(Supplier<LogKey> key, LogStore store, Path file, Clock clock, Consumer<Checkpoint> signed) {
         this.key = key;
@@ -90,7 +91,7 @@ final class CheckpointSigner implements AutoCloseable {
         }
     }
 
-    /** The store has a new leaf. Returns at once, and wakes nobody who knows already: that costs more than a leaf. */
+    /** Signals a new leaf without blocking. Skips redundant wake-ups, which cost more than storing a leaf. */
     synchronized void advanced() {
         if (!advanced) {
             advanced = true;
@@ -98,13 +99,13 @@ final class CheckpointSigner implements AutoCloseable {
         }
     }
 
-    /** Has the newest head signed again if that was done with other keys than the present ones. */
+    /** Re-signs the latest head if it was signed with keys other than the current ones. */
     void rekeyed() {
         rekeyed = true;
         advanced();
     }
 
-    /** @throws LedgerException.Unavailable if this voter had no key yet since it began */
+    /** @throws LedgerException.Unavailable if this voter has never had a key */
     synchronized Checkpoint newest() {
         return newest.orElseThrow(() -> new LedgerException.Unavailable(
                 "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later",
@@ -116,9 +117,9 @@ final class CheckpointSigner implements AutoCloseable {
     }
 
     /**
-     * The newest checkpoint, once it has at least this many leaves.
+     * Waits for a checkpoint of at least this size and returns the latest.
      *
-     * @throws LedgerException.Unavailable if none comes in time
+     * @throws LedgerException.Unavailable on timeout
      */
     synchronized Checkpoint covering(long size, long millis) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -143,20 +144,20 @@ final class CheckpointSigner implements AutoCloseable {
             } catch (LedgerException.Unavailable notNow) {
                 LOG.warn("Cannot sign checkpoints at the moment: {}", notNow.getMessage());
                 failed(true);
-            } catch (RuntimeException | Error e) { // without this thread nothing is ever answered again
+            } catch (RuntimeException | Error e) { // this thread must survive, or no checkpoint is ever signed again
                 LOG.error("Could not sign the latest checkpoint or write it to {}; retrying", file, e);
                 failed(true);
             }
         }
     }
 
-    /** Shows it in memory first: nobody who waits for it needs the file. */
+    /** Signs and publishes in memory first, since waiting callers do not need the file. */
     private void signNewest() {
         Head head = store.head();
         if (isSigned(head) && (!rekeyed || signedWith.equals(key.get().verifierKeys()))) {
             return; // only its file is missing
         }
-        LogKey present = key.get(); // asked after the head, see KeySuccession
+        LogKey present = key.get(); // must be read after the head; see ClusterLogKeyManager
         Checkpoint next = present.sign(head, clock.instant());
         signedWith = present.verifierKeys();
         synchronized (this) {
@@ -175,7 +176,7 @@ final class CheckpointSigner implements AutoCloseable {
         advanced |= now && !closed;
     }
 
-    /** @return whether there is something to sign, which is so once more if the last leaves came just before the end */
+    /** @return whether there is something to sign, including leaves added just before closing */
     private synchronized boolean awaitAdvance() {
         while (!closed && !(advanced && due())) {
             pause(advanced ? Math.max(1, rest(failed ? AGAIN : BATCH)) : 0);
@@ -208,7 +209,7 @@ final class CheckpointSigner implements AutoCloseable {
         VoterFolder.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Signs what is still unsigned, and no more; what is newest stays. */
+    /** Signs any remaining leaves and stops; the latest checkpoint stays available. */
     @Override
     public void close() {
         synchronized (this) {

@@ -25,15 +25,14 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.NodeRole;
 
 /**
- * {@code data/cluster}: the voters of a group that run in processes of their own, the same file on every node. First
- * line {@code chancery-cluster/1 ORIGIN}, with the number of orders that have changed the list since it was founded, then
- * a line for each voter: its name, where it listens (host:port), and the certificate by which the others know it (DER,
- * Base64). Those that were removed follow behind {@code gone}, since no name is given twice, and last a line {@code standby
- * voter-N} or {@code log-only voter-N} for each that has such a role. A node without this file runs
- * all voters itself.
+ * The {@code data/cluster} file, which lists a cluster's voters and is identical on every node. The first line is
+ * {@code chancery-cluster/1 ORIGIN} and the list version. Each voter has a line with its name, address (host:port) and
+ * certificate (DER, Base64). Removed nodes follow on {@code gone} lines, since names are never reused, then a
+ * {@code standby voter-N} or {@code log-only voter-N} line per node with that role. A node without this file runs all
+ * voters itself.
  *
- * @param number of orders that have changed it
- * @param roles by name; only those are kept that are in the list, and no engines
+ * @param number number of membership changes applied
+ * @param roles by node name; only non-engine roles of listed nodes are retained
  */
 record ClusterFile(String origin, long number, List<Place> places, List<Gone> gone, Map<String, NodeRole> roles) {
 
@@ -42,31 +41,31 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
     private static final Pattern LINE = Pattern.compile("(voter-[1-9]\\d?) (\\S+):(\\d{1,5}) (\\S+)");
     private static final Pattern GONE = Pattern.compile("gone (voter-[1-9]\\d?) (voter-[1-9]\\d?|-) (\\S+)");
 
-    /** Of a cluster as it is founded. */
+    /** Creates the initial list of a new cluster. */
     ClusterFile(String origin, List<Place> places) {
         this(origin, 0, places, List.of(), Map.of());
     }
 
     /**
-     * One that was removed.
+     * A removed node.
      *
-     * @param successor takes its place; until that one votes, this one does
+     * @param successor its replacement; the removed node keeps voting until the replacement does
      */
     record Gone(String id, Optional<String> successor, X509Certificate certificate) {}
 
-    /** Where one voter listens, and how the others know it. */
+    /** A voter's address and certificate. */
     record Place(String id, String host, int port, X509Certificate certificate) {
 
         String address() {
             return host + ":" + port;
         }
 
-        /** As {@link #parse(String)} reads it. */
+        /** Formats the node for {@link #parse(String)}. */
         String line() {
             return id + " " + address() + " " + base64(certificate);
         }
 
-        /** @throws IllegalArgumentException if it is not {@code voter-N HOST:PORT CERTIFICATE}, with why */
+        /** @throws IllegalArgumentException if the line is not {@code voter-N HOST:PORT CERTIFICATE} */
         static Place parse(String line) {
             Matcher parts = LINE.matcher(line);
             if (!parts.matches()) {
@@ -94,16 +93,16 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
     }
 
     /**
-     * @return empty if the node is a group of its own
-     * @throws LedgerException.Unavailable if the file cannot be used, with the line that is wrong
+     * @return empty for a standalone node
+     * @throws LedgerException.Unavailable if the file is invalid, with the line number
      */
     static Optional<ClusterFile> read(Path data) {
         return VoterFolder.read(in(data)).map(bytes -> parse(in(data), new String(bytes, StandardCharsets.UTF_8)));
     }
 
     /**
-     * @param why what all nodes share is not changed on one
-     * @throws LedgerException.Unavailable if the folder is a cluster node's
+     * @param why explains why the shared state cannot be changed on a single node
+     * @throws LedgerException.Unavailable if the directory belongs to a cluster node
      */
     static void requireNone(Path data, String why) {
         if (read(data).isPresent()) {
@@ -112,7 +111,7 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         }
     }
 
-    /** @throws LedgerException.Unavailable if it cannot be used, with the line that is wrong */
+    /** @throws LedgerException.Unavailable if the text is invalid, with the line number */
     static ClusterFile parse(Path file, String text) {
         List<String> lines = text.lines().toList();
         String[] head = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ");
@@ -174,7 +173,7 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
                 null);
     }
 
-    /** Writes it into a node's folder, whole, for everybody to read: it holds nothing secret. */
+    /** Writes the file atomically. It is world-readable, as it holds no secrets. */
     void write(Path data) {
         VoterFolder.writePublic(in(data), text().getBytes(StandardCharsets.UTF_8));
     }
@@ -221,7 +220,7 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         return places.stream().map(Place::certificate).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether all of them listen on this machine alone: then losing its disk loses the log. */
+    /** Returns whether all nodes use loopback addresses, so that losing this machine's disk loses the log. */
     boolean onOneMachine() {
         return places.stream().allMatch(place -> isLoopback(place.host()));
     }

@@ -18,7 +18,7 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.witness.ClusterWitnesses;
 
-/** Makes the folders of a cluster's nodes; see {@link org.chancery.ledger.Cluster}. */
+/** Creates the data directories of a cluster's nodes; see {@link org.chancery.ledger.Cluster}. */
 public final class ClusterFounding {
 
     private ClusterFounding() {}
@@ -39,7 +39,7 @@ public final class ClusterFounding {
                 .mapToObj(i -> Seats.slot(seats.get(i).data(), "voter-" + (i + 1), "engine"))
                 .toList();
         voters.forEach(voter -> voter.folder().create());
-        // Once for each folder: what a node keeps beside its voter is written there, the keys are the same.
+        // Once per directory, to write each node's top-level files; the keys are the same.
         SortedMap<Integer, Path> nodes = new TreeMap<>();
         SharedKeys keys = null;
         for (Seat seat : seats) {
@@ -49,7 +49,7 @@ public final class ClusterFounding {
         ClusterWitnesses.found(nodes, keys.verifierKey(), Clock.systemUTC());
         ClusterFile file = new ClusterFile(origin, places(seats, voters));
         voters.forEach(voter -> VoterFolder.writeDurably(voter.folder().founding(), new byte[0]));
-        seats.forEach(seat -> file.write(seat.data())); // last: without it the folder is no node's
+        seats.forEach(seat -> file.write(seat.data())); // last, since this file marks the directory as a node's
     }
 
     private static QuorumConfig config(String origin, Seat seat, Signing signing) {

@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.chancery.ledger.log.LogStore;
 
-/** What a cluster's node follows in the log for itself: which nodes there are, and with which keys the log signs. */
+/** Applies membership and log key changes from the log on a cluster node. */
 record ClusterWatch(MemberRoster nodes, KeySuccession keys) implements NodeWatch {
 
     @Override

@@ -7,11 +7,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What becomes of a cluster's voter whose disk runs full while others have room. Below the floor it gives the lead away
- * and goes on following. When next to nothing is left it stands aside: it is stopped, as for a restart, before a write of
- * its log can fail, and started when there is room. It has all that it acknowledged, so it may vote again at once, and
- * copies what it missed. The others go on meanwhile if they are a majority; a leader that nobody could relieve stays, since
- * it records nothing.
+ * Protects a cluster voter from a full disk. Below the minimum, the voter transfers leadership and continues as a
+ * follower. When space is nearly exhausted, it is stopped cleanly before a log write can fail, and restarted once there
+ * is space. It still has everything it acknowledged, so it can vote at once and catch up. The others continue if they
+ * are a majority; a leader that could not transfer leadership keeps running, since it records nothing.
  */
 final class DiskWatch implements AutoCloseable {
 
@@ -41,7 +40,7 @@ final class DiskWatch implements AutoCloseable {
         while (!closed) {
             try {
                 turn();
-            } catch (RuntimeException e) { // it is tried again, whatever it was
+            } catch (RuntimeException e) { // retry after any failure
                 LOG.warn("Could not suspend or resume {} after a change in disk space; retrying", slot.id(), e);
             }
             try {
@@ -52,7 +51,7 @@ final class DiskWatch implements AutoCloseable {
         }
     }
 
-    /** Never half-way when {@link #close} comes back. */
+    /** Synchronised so that no check is in progress when {@link #close} returns. */
     private synchronized void turn() {
         if (closed) {
             return;

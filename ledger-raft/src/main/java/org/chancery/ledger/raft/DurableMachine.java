@@ -11,23 +11,24 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * A state machine that keeps its state on disk itself and knows how far the Raft log went into it. That is its
- * snapshot; taking one makes sure that it is on the disk, after which Raft may purge its log up to there.
+ * A state machine that persists its own state together with the applied Raft index. That state is its snapshot: taking
+ * one syncs it to disk, after which Raft may purge its log up to that index.
  */
 abstract class DurableMachine extends BaseStateMachine {
 
     private volatile TermIndex durable;
 
-    /** Raft goes on after this entry, which the state on disk includes. */
+    /** Makes Raft resume after this entry, which the persisted state includes. */
     final void startAfter(TermIndex onDisk) {
         durable = onDisk;
         setLastAppliedTermIndex(onDisk);
     }
 
     /**
-     * The state on disk now includes this entry, if not a later one already: a copy from a peer may have come between.
+     * Records that this entry is durable, unless a concurrent copy from a peer has already gone further.
      *
-     * @return what {@link #takeSnapshot} answers: a copy that was just completed is ahead of what Raft knows of
+     * @return the result for {@link #takeSnapshot}, capped because a just-completed copy is ahead of Raft's applied
+     *     index
      */
     final synchronized long reached(TermIndex onDisk) {
         if (onDisk.getIndex() > durable.getIndex()) {

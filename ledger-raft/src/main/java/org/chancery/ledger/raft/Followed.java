@@ -17,19 +17,19 @@ import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.verify.Canonical;
 
 /**
- * How far a voter has followed what the main ledger says of side ledgers. It may be behind what the voter did: doing that
- * again changes nothing. File: {@code NEXT BEFORE LEDGER…}, then a line {@code LOG LEAF SIZE ROOT} for each newest anchor.
+ * A voter's progress in applying the main ledger's side ledger records. It may lag behind the work done, which is
+ * idempotent. File format: {@code NEXT BEFORE LEDGER…}, then a line {@code LOG LEAF SIZE ROOT} per latest anchor.
  *
- * @param next leaf of the main ledger to be read next
- * @param before leaves that the main ledger held when this voter began to follow it, or began again: a side ledger that
- *     one of these tells of may have had this voter's votes, so it does not found that once more
- * @param ledgers names of those that this voter keeps, written before it votes in them: one whose folder is gone may have
- *     had its votes, even if nothing else is left of it
- * @param anchors the newest one of each side ledger that this voter found to be right, by the ledger's name as a log
+ * @param next the next main ledger leaf to read
+ * @param before size of the main ledger when tracking started or was reset; the voter may have voted in side ledgers
+ *     created before that, so it must not bootstrap them again
+ * @param ledgers this voter's side ledgers, persisted before it votes in them, so that a lost directory is not mistaken
+ *     for a new ledger
+ * @param anchors the latest verified anchor of each side ledger, by origin
  */
 record Followed(long next, long before, Set<String> ledgers, Map<String, Placed> anchors) {
 
-    /** @param leaf of the main ledger that tells of it */
+    /** @param leaf index of the main ledger leaf that records the anchor */
     record Placed(long leaf, Anchor anchor) {}
 
     Followed {
@@ -37,7 +37,7 @@ record Followed(long next, long before, Set<String> ledgers, Map<String, Placed>
         anchors = Map.copyOf(anchors);
     }
 
-    /** Of one who has read nothing yet. */
+    /** Returns the progress of a voter that has read nothing. */
     static Followed from(long before) {
         return new Followed(0, before, Set.of(), Map.of());
     }
@@ -58,7 +58,7 @@ record Followed(long next, long before, Set<String> ledgers, Map<String, Placed>
         return new Followed(next, before, ledgers, all);
     }
 
-    /** Empty if there is none, or none that can be read: then this voter begins again. */
+    /** Reads the file; empty if it is missing or corrupt, in which case the voter starts over. */
     static Optional<Followed> read(VoterFolder folder) {
         return VoterFolder.read(folder.followed())
                 .flatMap(bytes ->

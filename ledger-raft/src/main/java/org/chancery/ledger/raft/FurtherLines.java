@@ -15,8 +15,8 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * The keys of P-256 and SM2 that a log signs with besides Ed25519. The first start with such a line makes its key; from
- * then on it is the line's key until an entry says otherwise: it is not made anew and not exchanged for another.
+ * Manages a log's additional P-256 and SM2 keys. A key is generated on the first start with its algorithm. After that
+ * it is never regenerated or replaced unless a log entry records the change.
  */
 final class FurtherLines {
 
@@ -31,10 +31,10 @@ final class FurtherLines {
     }
 
     /**
-     * The line's key in each voter's folder; whoever has it gives it to those that do not.
+     * Opens the algorithm's key and copies it to the voters that lack it.
      *
      * @param begun whether the log has entries
-     * @throws LedgerException.Unavailable if the log has such a line and its key is not there, or is another one
+     * @throws LedgerException.Unavailable if the log already uses the algorithm and its key is missing or different
      */
     SigningKey inFiles(SignatureAlgorithm line, boolean begun) {
         KeyFiles files = new KeyFiles(data, line);

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import org.chancery.ledger.LedgerException;
 
 /**
- * The data keys of the group, every generation it ever sealed under, each wrapped for every member.
+ * All generations of the group's data key, each wrapped for every member.
  *
- * <p>File {@code keys/group.keys}, the same for all members, lines of: key id (16 hex digits, the random name of one
- * generation), member, wrapped key (base64, see {@link MemberKey}). The last generation seals; all of them open. What
- * was sealed is never encrypted again: a new generation, or a new member, means new wraps only.
+ * <p>The file {@code keys/group.keys} is the same for all members. Each line has a key id (a generation's random name,
+ * 16 hex digits), a member and the wrapped key (base64, see {@link MemberKey}). The last generation encrypts; all
+ * decrypt. Data is never re-encrypted: a new generation or member only adds wrapped keys.
  */
 final class GroupKeys {
 
@@ -38,23 +38,22 @@ final class GroupKeys {
         this.generations = generations;
     }
 
-    /** A member's name, folder and key. */
+    /** A member's name, directory and key. */
     record Member(String id, VoterFolder folder, MemberKey key) {}
 
-    /** A generation by name. */
+    /** One generation's id and secret. */
     record DataKey(long id, byte[] secret) {}
 
     /**
-     * Sees to it that every member can read every generation that any member can, creating the first one if there is
-     * none at all.
+     * Gives every member all generations that any member can read, creating the first if none exists.
      *
-     * @param begun whether something is sealed under them already, so that they must be there
-     * @throws LedgerException.Unavailable if they are not
+     * @param begun whether encrypted data exists, so that a key must too
+     * @throws LedgerException.Unavailable if it does not
      */
     static GroupKeys share(List<Member> members, boolean begun) {
         List<Map<Long, byte[]>> held = members.stream().map(GroupKeys::read).toList();
         Map<Long, byte[]> all = new LinkedHashMap<>();
-        // Whoever reads most says in which order: a generation that only others read is no newer for that.
+        // The member with the most generations defines their order.
         held.stream()
                 .sorted(Comparator.comparingInt((Map<Long, byte[]> one) -> one.size())
                         .reversed())
@@ -77,10 +76,7 @@ final class GroupKeys {
         return new GroupKeys(all);
     }
 
-    /**
-     * As {@link #share}, with a new generation under which everything is sealed from now on. Nobody but these members
-     * gets it, and each only under the key that it has now.
-     */
+    /** Like {@link #share}, but adds a new active generation, wrapped only for these members' current keys. */
     static GroupKeys renew(List<Member> members) {
         Map<Long, byte[]> all = new LinkedHashMap<>(share(members, true).generations);
         add(all);
@@ -89,8 +85,7 @@ final class GroupKeys {
     }
 
     /**
-     * A new generation for a group whose members run in processes of their own: its name, and the key wrapped for each of
-     * them. Nobody has it before they {@link #adopt} it.
+     * Creates a generation for a cluster, wrapped for each member. It is unused until they {@link #adopt} it.
      *
      * @param members certificates by name
      */
@@ -104,10 +99,10 @@ final class GroupKeys {
         return new Offer(name, wrapped);
     }
 
-    /** @param wrapped by member */
+    /** @param wrapped wrapped keys by member */
     record Offer(String generation, Map<String, String> wrapped) {
 
-        /** Whether each could be a wrapped key; that it opens, only its member can tell. */
+        /** Checks the format of each wrapped key. Only its recipient can check that it unwraps. */
         boolean isWellFormed() {
             try {
                 return wrapped.values().stream()
@@ -119,7 +114,7 @@ final class GroupKeys {
     }
 
     /**
-     * These and the offered generation, under which everything is sealed from now on.
+     * Persists and returns a key ring with the given generation as the active one.
      *
      * @throws LedgerException.Unreadable if it is not wrapped for this member
      */
@@ -138,7 +133,7 @@ final class GroupKeys {
         return new GroupKeys(all);
     }
 
-    /** The file of all generations as another member needs it. */
+    /** Returns a key file with all generations wrapped for another member. */
     byte[] fileFor(String member, X509Certificate certificate) {
         byte[] open = MemberKey.publicKey(certificate);
         StringBuilder file = new StringBuilder(HEAD).append('\n');
@@ -170,7 +165,7 @@ final class GroupKeys {
         generations.put(RANDOM.nextLong(), secret);
     }
 
-    /** The generations this member can open; none if it has no file, a rotten one, or lost its own key. */
+    /** Reads the generations this member can unwrap; none if its file is missing or corrupt, or its key was lost. */
     private static Map<Long, byte[]> read(Member member) {
         Path file = member.folder().groupKeys();
         List<String> lines = VoterFolder.read(file)
@@ -180,7 +175,7 @@ final class GroupKeys {
         return isOurs(file, lines) ? opened(member, lines) : new LinkedHashMap<>();
     }
 
-    /** What a file gives this member, in its order: equal for files of the same keys, although each is wrapped anew. */
+    /** Unwraps a file's keys in order, so that files with the same keys compare equal despite different wrapping. */
     static List<Map.Entry<Long, ByteBuffer>> given(Member member, byte[] file) {
         List<String> lines = new String(file, StandardCharsets.US_ASCII).lines().toList();
         return lines.indexOf(HEAD) != 0
@@ -201,7 +196,7 @@ final class GroupKeys {
         return generations;
     }
 
-    /** @throws LedgerException.Unavailable if it looks like a later version's, which must not be written over */
+    /** @throws LedgerException.Unavailable if a later version wrote the file, which must not be overwritten */
     private static boolean isOurs(Path file, List<String> lines) {
         String head = lines.isEmpty() ? "" : lines.getFirst();
         if (head.startsWith(FAMILY) && !head.equals(HEAD)) {

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** What a voter still has of one group in Raft's storage, before Raft runs. */
+/** Inspects and repairs a voter's Raft storage for one group before Raft starts. */
 record GroupMemory(VoterFolder folder, RaftGroupId group) {
 
     Path log() {
@@ -18,15 +18,15 @@ record GroupMemory(VoterFolder folder, RaftGroupId group) {
         return RaftLogFiles.remembersVotes(log());
     }
 
-    /** Who voted when this voter last heard of it. */
+    /** Returns the voters of the last stored configuration. */
     Set<String> voting() {
         return RaftLogFiles.voting(log());
     }
 
     /**
-     * Whether this voter must not vote in a group that has begun before the leader has told it of the group: because it
-     * forgot its votes, or because its state is gone. State can be made again from the voter's Raft log only if that
-     * still starts at its first entry; otherwise the log is of no use and is removed.
+     * Returns whether this voter has lost its votes or state, and so must not vote in an existing group until the
+     * leader sends it the configuration. State can be rebuilt only from a Raft log that starts at index 0; otherwise
+     * this method deletes the log.
      */
     boolean lost(boolean stateEmpty) {
         if (!ofVotes()) {
@@ -41,19 +41,19 @@ record GroupMemory(VoterFolder folder, RaftGroupId group) {
     }
 
     /**
-     * Tells Raft again by whom this voter founds the group, if a crash came before it had heard that from a leader: of
-     * what lies in its storage Raft believes only that, and without voters there is never a leader.
+     * Restores the initial voters if the node crashed before a leader sent a configuration. Raft relies only on the
+     * stored configuration, and without voters no leader is ever elected.
      */
     void found(List<RaftPeer> founders) {
         if (!ofVotes() && RaftLogFiles.first(log()).isEmpty()) {
-            RaftLogFiles.delete(log().getParent()); // half made, and asked for nothing yet
+            RaftLogFiles.delete(log().getParent()); // partly created, and has never voted
         } else if (voting().isEmpty()) {
             RaftLogFiles.writeVoting(log(), founders);
         }
     }
 
     /**
-     * Makes the log one that Raft takes up: without a torn end, and without what ends before the voter's own state.
+     * Makes the log loadable: truncates a torn tail, and drops the log if it ends before the voter's state.
      *
      * @param applied Raft index of the last entry that the state includes
      */

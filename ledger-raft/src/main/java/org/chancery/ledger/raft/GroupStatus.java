@@ -15,9 +15,9 @@ import org.chancery.ledger.LedgerStatus.Role;
 import org.chancery.ledger.NodeRole;
 
 /**
- * The group as its voters in this process show it at this moment, and whether its keys of persons can be written.
+ * Collects the current status of a ledger group and the subject key group from the local voters.
  *
- * @param shard whose group it is; empty for the main ledger's
+ * @param shard the group's shard; empty for the main ledger
  * @param slots the voters of this process, the engine's first
  */
 record GroupStatus(
@@ -34,7 +34,7 @@ record GroupStatus(
                 member.map(DivisionInfo::getCurrentTerm).orElse(0L),
                 member.map(DivisionInfo::getLeaderId).map(RaftPeerId::toString),
                 slots.stream().anyMatch(slot -> works(group(slot, this::ledger))),
-                works(group(slots.getFirst(), Voter::persons)), // through it keys are written, see LocalGroup
+                works(group(slots.getFirst(), Voter::persons)), // keys are written through the first voter
                 oneMachine,
                 viewer.head(shard),
                 membership.peers().stream().map(peer -> peer(peer, viewer)).toList());
@@ -50,7 +50,7 @@ record GroupStatus(
                 : shard.flatMap(viewer.sides()::lead).map(ShardLead::others);
     }
 
-    /** A leader sees its majority; who follows believes that its leader has one as long as that is heard of. */
+    /** A leader checks its majority directly; a follower assumes one while it is in contact with the leader. */
     private boolean works(Optional<RaftServer.Division> member) {
         return member.flatMap(group -> new Leadership(group, running).writableTerm())
                         .isPresent()
@@ -82,7 +82,7 @@ record GroupStatus(
         return alone ? slot.kind() : kind(slot.id(), leads, slot);
     }
 
-    /** In a cluster whoever leads executes, and the others that have a database stand by. */
+    /** In a cluster the leader executes commands, and other nodes with a database are standbys. */
     private static String kind(String id, boolean leads, VoterSlot viewer) {
         NodeRole acting = leads ? NodeRole.ENGINE : NodeRole.STANDBY;
         return (viewer.questions().roster().isLogOnly(id) ? NodeRole.LOG_ONLY : acting).word();

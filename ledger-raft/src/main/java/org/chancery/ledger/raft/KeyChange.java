@@ -27,12 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the key of a line and begins another one, see ADR 0016. The files of the data folder say how far it came ({@link
- * KeyFiles}): {@code log.next} names the new key's file before anything else happens and goes last; {@code log.current}
- * names the file that signs. Entries that are there already are not appended again.
+ * Retires a log key and activates its successor (ADR 0016). Progress is tracked in the data directory
+ * ({@link KeyFiles}): {@code log.next} names the new key's file, and is written first and deleted last;
+ * {@code log.current} names the active file. Existing entries are not appended again.
  *
- * <p>While the old key can still be trusted, it signs the entry that names the new one: whoever knows only the old key
- * learns the new one from that receipt, which {@code log.keys} keeps. A stolen key signs nothing but that it was stolen.
+ * <p>If the old key is still trusted, it signs the entry that announces the new one. That receipt is stored in
+ * {@code log.keys}, so verifiers that know only the old key can learn the new one. A compromised key signs only its own
+ * revocation.
  */
 public final class KeyChange {
 
@@ -40,7 +41,7 @@ public final class KeyChange {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /** For what the change fails without. A witness that was late once is asked again only after ten seconds. */
+    /** Timeout for steps the rotation cannot do without. A witness that timed out is retried only after ten seconds. */
     private static final Duration INSISTING = Duration.ofSeconds(30);
 
     private final QuorumConfig config;
@@ -61,10 +62,10 @@ public final class KeyChange {
     }
 
     /**
-     * Half-way through a change the new key may be in its place while no receipt of an entry tells of it, or a stolen one
-     * may still be there: readers would take what it signs for a forger's.
+     * Checks that no rotation is half done, leaving an unannounced or compromised key active. Verifiers would treat its
+     * signatures as forged.
      *
-     * @throws LedgerException.Unavailable if so
+     * @throws LedgerException.Unavailable if one is
      */
     static void requireAnnounced(Path data) {
         requireNone(KeyFiles.unannounced(data));
@@ -109,7 +110,7 @@ public final class KeyChange {
         return new LogKeys.Change(fresh.key().text(), entries);
     }
 
-    /** Of the voters that run here. */
+    /** Returns the directories of the local voters. */
     List<VoterFolder> folders() {
         return here.stream().map(VoterSlot::folder).toList();
     }
@@ -127,8 +128,8 @@ public final class KeyChange {
     }
 
     /**
-     * In a cluster all nodes sign with the same key: this one first learns what became of it, and most must have the next
-     * one before anything is recorded.
+     * Creates the next key in a cluster, where all nodes share it. This node first catches up, and a majority must hold
+     * the new key before anything is recorded.
      */
     private NewKey handedOut(LogKeys.Line line, LogKeys.Reason reason, KeyOrder order) {
         KeyFiles changing = new KeyFiles(config.data(), NewKey.algorithm(line));
@@ -141,9 +142,9 @@ public final class KeyChange {
             if (changing.next()
                     .filter(next -> !changing.isInUse(next) && told.contains(new KeyEvent.Retired(next.before())))
                     .isPresent()) {
-                changing.giveUp(); // the entry that ended the old key may have ended this one too
+                changing.giveUp(); // the entry that retired the old key may have retired this one too
             }
-            // The others have completed what was broken off: what is left is to tell of it.
+            // The other nodes completed the interrupted rotation: only its receipts are missing.
             NewKey.theft(reason)
                     .map(since -> untoldTheft(changing, begun, told, since))
                     .orElseGet(() -> begun.filter(next -> changing.next().isEmpty() && changing.isInUse(next)))
@@ -163,10 +164,10 @@ public final class KeyChange {
     }
 
     /**
-     * The change after this theft, if its entries are in the log and it did not come to its end.
+     * Finds the rotation for this compromise, if it is in the log but did not finish.
      *
-     * @param begun what {@code log.next} said before this node had caught up
-     * @throws LedgerException.Unavailable if nothing is left to do, or not by this node, which lacks the new key
+     * @param begun the content of {@code log.next} before this node caught up
+     * @throws LedgerException.Unavailable if nothing remains to be done, or this node lacks the new key
      */
     private Optional<KeyFiles.Next> untoldTheft(
             KeyFiles changing, Optional<KeyFiles.Next> begun, List<KeyEvent> told, Instant since) {
@@ -180,7 +181,9 @@ public final class KeyChange {
         });
     }
 
-    /** What the log says of its keys. {@code log.keys} will not do: a change that failed may have left no receipt. */
+    /**
+     * Reads the key events from the log. {@code log.keys} is not enough: a failed rotation may have left no receipt.
+     */
     private List<KeyEvent> ordered(LocalGroup group) {
         if (group.keyDesk().isPresent()) {
             return group.keyDesk().get().succession().entries().ordered();
@@ -200,9 +203,8 @@ public final class KeyChange {
     }
 
     /**
-     * Whoever knows the stolen key alone believes nothing but what it signed: so it signs once more, that it was stolen.
-     * If it no longer can, because the thief took the only copy or its token is away, the officers' signatures tell
-     * those who ask for them ({@link KeyHistory}).
+     * Signs the revocation with the compromised key, for verifiers that trust only that key. If the key or its token is
+     * unavailable, only verifiers that check the officers' signatures learn of it ({@link KeyHistory}).
      */
     private void tellUnder(QuorumConfig stolen, KeyOrder order, KeyEnding ending) {
         try (LocalGroup group = LocalGroup.startToChangeKeys(stolen)) {
@@ -221,7 +223,7 @@ public final class KeyChange {
         }
     }
 
-    /** Until a theft that is to come, the thief's signatures would count. */
+    /** Rejects a future compromise time, until which the attacker's signatures would be accepted. */
     private void requirePast(Instant since) {
         if (since.isAfter(clock.instant())) {
             throw new LedgerException.Unavailable(
@@ -247,7 +249,7 @@ public final class KeyChange {
         }
     }
 
-    /** @param events what the log says of its keys: this node's files may not have followed yet */
+    /** @param events the key events in the log; this node's files may lag behind them */
     private void requireEarlier(VerifierKey lost, List<KeyEvent> events) {
         Optional<VerifierKey> present =
                 new KeyFiles(config.data(), lost.algorithm()).known().flatMap(key -> KeySuccession.heir(events, key));
@@ -258,10 +260,11 @@ public final class KeyChange {
     }
 
     /**
-     * Appends the records under the keys that sign now, and keeps their receipts.
+     * Appends the records under the active keys and stores their receipts.
      *
-     * @param signing the voters, and with what they sign
-     * @param last whether nobody can make receipts under this key later, so that the folder's policy must be met now
+     * @param signing the voters and their signing configuration
+     * @param last whether this is the last chance to issue receipts under this key, so the witness policy must be met
+     *     now
      */
     List<Long> append(QuorumConfig signing, KeyOrder order, List<List<KeyEvent>> records, boolean last) {
         try (LocalGroup group = LocalGroup.startToChangeKeys(signing)) {
@@ -269,7 +272,7 @@ public final class KeyChange {
         }
     }
 
-    /** While this node signs with what the log says: none of its own keys changes. */
+    /** Records the compromise of a former key. The node starts normally, since none of its active keys changes. */
     private List<Long> appendTheft(VerifierKey lost, Instant since, KeyOrder order) {
         try (LocalGroup group = LocalGroup.start(config, RaftSettings.USUAL, clock)) {
             group.keyDesk().ifPresent(KeyDesk::awaitAbreast);
@@ -300,7 +303,7 @@ public final class KeyChange {
                 .orElseGet(() -> appendHere(group.ledger(), entry));
     }
 
-    /** On a busy machine the voters may not hear each other for a moment. The same entry makes one leaf. */
+    /** Appends with retries, since voters on a busy machine may briefly lose contact. Duplicates add no leaf. */
     private static long appendHere(Ledger ledger, KeyDesk.Draft entry) {
         long end = System.nanoTime() + INSISTING.toNanos();
         Optional<LedgerException> unknown = Optional.empty();
@@ -321,7 +324,10 @@ public final class KeyChange {
         }
     }
 
-    /** With the cosignatures that the policy asks for, or after a while with those that are there. */
+    /**
+     * Waits for a receipt that meets the witness policy. On timeout, returns the latest one unless the policy is
+     * required.
+     */
     private String witnessed(Ledger ledger, long index, boolean demanded) {
         long end = System.nanoTime() + (demanded ? INSISTING : PATIENCE).toNanos();
         while (true) {

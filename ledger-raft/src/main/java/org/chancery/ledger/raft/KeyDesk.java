@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How the nodes of a cluster record together what becomes of the log's keys: whoever leads appends the entries, and each
- * node's {@code log.keys} gets the receipts that another one has.
+ * Records log key changes in a cluster: forwards the entries to the leader and synchronises the receipts in
+ * {@code log.keys} between nodes.
  */
 final class KeyDesk implements AutoCloseable {
 
@@ -69,13 +69,13 @@ final class KeyDesk implements AutoCloseable {
         members.answer(HISTORY, this::exchanged);
     }
 
-    /** Makes an entry about keys. */
+    /** Creates a key entry. */
     @FunctionalInterface
     interface Draft {
 
         /**
-         * @param term in which it is to reach the log
-         * @param refused entry that stands under its id and says something else, or {@link #NONE}
+         * @param term the term in which it must reach the log
+         * @param refused index of a different entry with the same id, or {@link #NONE}
          */
         Entry in(long term, long refused);
     }
@@ -84,12 +84,12 @@ final class KeyDesk implements AutoCloseable {
         return succession;
     }
 
-    /** Begins to learn what became of the log's keys while this node was away. */
+    /** Starts fetching the key history that this node missed while offline. */
     void start() {
         catchingUp.start();
     }
 
-    /** Those that are away learn it from this node when they come; one that was cut off sees by its log what it lacks. */
+    /** Synchronises at startup and whenever the log shows that receipts are missing. Offline nodes sync on return. */
     private void catchUp() {
         try {
             boolean whole = false;
@@ -121,12 +121,12 @@ final class KeyDesk implements AutoCloseable {
     }
 
     /**
-     * Waits until this node has what the leader has: who changes keys has to know which there are, and which nodes.
+     * Waits until this node has caught up with the leader, since a key change needs the current keys and nodes.
      *
-     * @throws LedgerException.Unavailable if it does not come to that
+     * @throws LedgerException.Unavailable if it does not catch up
      */
     void awaitAbreast() {
-        if (!ledger.status().quorum()) { // the start has waited for one
+        if (!ledger.status().quorum()) { // startup has already waited for a quorum
             throw new LedgerException.Unavailable(
                     "The key was not changed: the log has no leader. A majority must run, including this node. Make sure they"
                             + " do, then repeat the command.",
@@ -152,10 +152,10 @@ final class KeyDesk implements AutoCloseable {
     }
 
     /**
-     * Has whoever leads append an entry about keys, and waits until this node has it.
+     * Appends a key entry through the leader and waits until this node has it.
      *
      * @return its index
-     * @throws LedgerException.Unavailable if the log did not take it
+     * @throws LedgerException.Unavailable if the log did not accept it
      */
     long append(List<KeyEvent> events, Draft entry) {
         long end = System.nanoTime() + APPENDING.toNanos();
@@ -188,7 +188,7 @@ final class KeyDesk implements AutoCloseable {
                     | LedgerException.NoQuorum
                     | LedgerException.StaleTerm
                     | LedgerException.UnknownOutcome notYet) {
-                rest(end, late + ": " + notYet.getMessage()); // the same entry has the same id: it makes one leaf
+                rest(end, late + ": " + notYet.getMessage()); // retries use the same id, so they add only one leaf
             }
         }
     }
@@ -200,7 +200,7 @@ final class KeyDesk implements AutoCloseable {
         }
     }
 
-    /** For another node: only what officers ordered, whoever asks. */
+    /** Appends a forwarded entry, but only if officers authorised it. */
     private byte[] append(byte[] question) {
         Proposal asked = Proposal.decode(ByteString.copyFrom(question));
         if (succession
@@ -214,18 +214,18 @@ final class KeyDesk implements AutoCloseable {
         return ByteBuffer.allocate(Long.BYTES).putLong(committed.index()).array();
     }
 
-    /** Keeps receipts that were made here, and gives them to the other nodes. */
+    /** Stores locally issued receipts and sends them to the other nodes. */
     void tell(KeyHistory receipts) {
-        synchronized (this) { // what they know may be coming in just now
+        synchronized (this) { // a peer's history may be merged concurrently
             files.history(files.history().and(receipts));
         }
         exchange();
     }
 
     /**
-     * Tells the other nodes what became of the log's keys, and learns from them what came while this node was away.
+     * Exchanges the key history with all other nodes.
      *
-     * @return whether all answered, and this node knows what they know
+     * @return whether all responded and their histories were merged
      */
     private boolean exchange() {
         boolean whole = true;
@@ -246,10 +246,9 @@ final class KeyDesk implements AutoCloseable {
     }
 
     /**
-     * Adds what another node knows and this one does not, if each receipt is one of this very log, about what officers
-     * ordered.
+     * Merges a peer's history if every receipt is for an authorised entry of this log.
      *
-     * @return false if it could not be added, or not yet
+     * @return false if it could not be merged, or not yet
      */
     private synchronized boolean isLearnt(byte[] text) {
         try {

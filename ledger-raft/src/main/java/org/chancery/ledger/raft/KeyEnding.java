@@ -10,25 +10,25 @@ import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * What the log is to say when one key gives way to another.
+ * The events to record when one key replaces another.
  *
- * @param added names the new key, and the one that ends
- * @param theft since when that one was stolen, if it was
+ * @param added names the new key and the retired one
+ * @param theft when the retired key was compromised, if it was
  */
 record KeyEnding(KeyEvent.Added added, Optional<Instant> theft) {
 
     /**
-     * The records, in their order: a theft first, so that nobody signs with the stolen key a moment longer.
+     * Returns the records in order. A compromise comes first, so that nodes stop using the key at once.
      *
-     * @param told what the log says of its keys so far
+     * @param told the log's key events so far
      */
     List<List<KeyEvent>> records(List<KeyEvent> told) {
         return theft.isPresent() ? List.of(ends(told), List.of(added)) : List.of(List.of(added), ends(told));
     }
 
     /**
-     * With the old key end all others that were named to follow it, by changes that came to nothing: readers would trust
-     * them, and nodes that have one would sign with it. They lay beside the old key, so its thief has them too.
+     * Retires the old key and any successors announced by abandoned rotations, which verifiers would otherwise trust
+     * and nodes would use. They were stored with the old key, so they are compromised if it is.
      */
     List<KeyEvent> ends(List<KeyEvent> told) {
         List<KeyEvent> ends = new ArrayList<>();
@@ -42,7 +42,7 @@ record KeyEnding(KeyEvent.Added added, Optional<Instant> theft) {
         return ends;
     }
 
-    /** The record of a key that had ended before its theft was known, and of those that lay beside it and never signed. */
+    /** Returns the compromise events for an already retired key and for its unused successors. */
     static List<KeyEvent> foundStolen(VerifierKey lost, Instant since, List<KeyEvent> told) {
         Stream<VerifierKey> unused = KeySuccession.namedAfter(told, lost).stream()
                 .filter(key -> told.contains(new KeyEvent.Retired(key)))
@@ -54,8 +54,8 @@ record KeyEnding(KeyEvent.Added added, Optional<Instant> theft) {
     }
 
     /**
-     * What named the line's present key, if that came because of this very theft. A theft that was recorded of an earlier
-     * key afterwards says nothing of the present one.
+     * Finds the event that added the current key, if it was added in response to this compromise. A compromise recorded
+     * after that event does not count.
      */
     static Optional<KeyEvent.Added> recorded(KeyFiles line, List<KeyEvent> told, Instant since) {
         Optional<VerifierKey> present = KeySuccession.due(line, told);
@@ -70,7 +70,9 @@ record KeyEnding(KeyEvent.Added added, Optional<Instant> theft) {
         return Optional.empty();
     }
 
-    /** Done once more, it would call the new key stolen since before it was made, and void its receipts for ever. */
+    /**
+     * Repeating the rotation would mark the new key as compromised before its creation, voiding its receipts for good.
+     */
     static LedgerException.Unavailable recordedAlready(Instant since) {
         return new LedgerException.Unavailable(
                 "The key was not changed: the theft since " + since + " is already in the log, and the current key was"

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a voter's own log says of the log's keys, by order of the officers whom the node's {@code officers.vkey} names at
- * that moment. The ids of such entries are kept in a file, since the log has millions of others.
+ * Finds the key events in a voter's log that were authorised by the officers in its current {@code officers.vkey}. The
+ * entry ids are stored in a file, to avoid scanning millions of other entries.
  */
 final class KeyEntries {
 
@@ -40,17 +40,17 @@ final class KeyEntries {
         this.file = folder.keyEntries();
     }
 
-    /** Whether an entry may be about keys; the others are many. */
+    /** A cheap prefilter for key entries. */
     static boolean mayBeOne(byte[] publicPart) {
         return new String(publicPart, StandardCharsets.ISO_8859_1).contains(MARK);
     }
 
-    /** A case may have a public fact that reads like the mark. */
+    /** Parses the entry to be sure, since a case's public fact may contain the marker. */
     boolean isOne(byte[] publicPart) {
         return mayBeOne(publicPart) && !KeyEvent.in(text(publicPart), origin).isEmpty();
     }
 
-    /** From now on this is the voter's log. Without the file it is read as a whole, once. */
+    /** Attaches the voter's log. If the index file is missing, scans the whole log once. */
     void open(LogStore opened) {
         ids.clear();
         Optional<byte[]> kept = VoterFolder.read(file);
@@ -74,7 +74,7 @@ final class KeyEntries {
         store = Optional.of(opened);
     }
 
-    /** An entry that the store is about to take. */
+    /** Indexes an entry that the store is about to append. */
     void add(long index, UUID id, byte[] publicPart) {
         if (!ids.contains(id)) {
             ids.add(id);
@@ -99,7 +99,7 @@ final class KeyEntries {
     }
 
     /**
-     * All that was ordered, in the order of the log.
+     * Returns all authorised events in log order.
      *
      * @throws LedgerException.Unavailable as {@link #ordered(long, byte[])}
      */
@@ -115,9 +115,9 @@ final class KeyEntries {
     }
 
     /**
-     * What was ordered by this entry; nothing if nobody did who may, or if it is about something else.
+     * Returns this entry's key events; empty if it has none or is unauthorised.
      *
-     * @throws LedgerException.Unavailable if who may is not known here: the entry may tell of a theft
+     * @throws LedgerException.Unavailable if the officers are unknown, since the entry might report a compromise
      */
     List<KeyEvent> ordered(long index, byte[] publicPart) {
         String record = text(publicPart);
@@ -132,7 +132,7 @@ final class KeyEntries {
                 .ordered(record, origin, index);
     }
 
-    /** Whether this is a cluster's node whose log speaks of keys, and that does not know the officers. */
+    /** Returns whether this is a cluster node with key entries in its log but no readable officers file. */
     static boolean cannotBeJudged(Path data) {
         return officers(KeyFiles.main(data).officers()).isEmpty()
                 && ClusterFile.read(data).stream()

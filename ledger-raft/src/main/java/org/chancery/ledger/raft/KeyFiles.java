@@ -23,17 +23,18 @@ import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
- * What the data folder says of the keys of one line under a log's checkpoints. Files of a further line are named {@code
- * log.p-256.…} or {@code log.sm2.…} where those of the Ed25519 one are {@code log.…}.
+ * The files in the data directory that track the log's key for one algorithm. They are named {@code log.…} for Ed25519,
+ * and {@code log.p-256.…} or {@code log.sm2.…} for additional algorithms.
  *
  * <ul>
- *   <li>{@code log.current}: name of the file in each voter's {@code keys} that signs; {@code log.p12} if there is none.
- *       Of a further line always, and in a second line its verifier key: it was signed with, and must not be made anew.
- *       {@code token:} and a label if the key lies in a token
- *   <li>{@code log.next}: while a key is changed, that of the new one and the old one's verifier key, two lines; in a
- *       third one since when the old key was stolen, if the new one was made for that
- *   <li>{@code log.keys}: receipts of what became of the keys ({@link KeyHistory}), for everybody; of all lines
- *   <li>{@code officers.vkey}: who may order changes, the operator's; of all lines
+ *   <li>{@code log.current}: name of the active file in each voter's {@code keys} (default {@code log.p12}), or
+ *       {@code token:} and a label. Always present for an additional algorithm, with the verifier key on a second line
+ *       so that the key is never regenerated
+ *   <li>{@code log.next}: during a rotation, the new key's file name, the old verifier key and, after a compromise, its
+ *       time; one per line
+ *   <li>{@code log.keys}: public receipts of all key events ({@link KeyHistory}); shared by all algorithms
+ *   <li>{@code officers.vkey}: the officers who may authorise changes, maintained by the operator; shared by all
+ *       algorithms
  * </ul>
  */
 record KeyFiles(Path data, SignatureAlgorithm line) {
@@ -41,9 +42,9 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
     private static final String TOKEN = "token:";
 
     /**
-     * The key that is to come.
+     * The next key of a rotation in progress.
      *
-     * @param theft since when the key of before was stolen, if this one was made here because of that
+     * @param theft when the previous key was compromised, if this node created the key for that reason
      */
     record Next(String file, VerifierKey before, Optional<Instant> theft) {
 
@@ -56,7 +57,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         return new KeyFiles(data, SignatureAlgorithm.ED25519);
     }
 
-    /** What stands in the place of a file for a key in a token. */
+    /** Returns the value used instead of a file name for a key in a token. */
     static String inToken(String label) {
         return TOKEN + label;
     }
@@ -81,7 +82,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         return data.resolve("officers.vkey");
     }
 
-    /** Name of the file that signs. */
+    /** Returns the name of the active key file. */
     String current() {
         return lines(currentFile()).findFirst().orElse(first());
     }
@@ -90,7 +91,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         return isInToken(current());
     }
 
-    /** Whether this stands in the place of a file for a key in a token. */
+    /** Returns whether the location refers to a token rather than a file. */
     static boolean isInToken(String place) {
         return place.startsWith(TOKEN);
     }
@@ -101,15 +102,15 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         return lines.stream().findFirst().map(file -> new Next(file, key(lines.get(1)), theft));
     }
 
-    /** Whether the key that is to come signs already. */
+    /** Returns whether the pending key is already active. */
     boolean isInUse(Next next) {
         return current().equals(next.file());
     }
 
     /**
-     * Lines of which a change is under way and whose key must not sign. The new one signs already, and no receipt of an
-     * entry tells of it: whoever knows the key of before would take what it signs for a forger's. Or the old one still
-     * does, and a receipt says that it was stolen.
+     * Returns the algorithms whose active key must not sign because a rotation is incomplete. Either the new key is
+     * active but no receipt announces it, so its signatures would look forged, or the old key is still active although
+     * a receipt revokes it.
      */
     static Set<SignatureAlgorithm> unannounced(Path data) {
         return Stream.of(SignatureAlgorithm.values())
@@ -128,24 +129,24 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
                         && after.equals(next.before()));
     }
 
-    /** Whether a receipt says that the key signs nothing any more, or that somebody else has it. */
+    /** Returns whether a receipt marks the key as retired or compromised. */
     boolean hasEnded(VerifierKey key) {
         return history().events(key.name()).stream()
                 .anyMatch(event ->
                         !(event instanceof KeyEvent.Added) && event.key().equals(key));
     }
 
-    /** A name that no key had. */
+    /** Returns a unique key file name. */
     String fresh() {
         return prefix() + "-" + UUID.randomUUID() + ".p12";
     }
 
-    /** @param before the key that vouches for the new one */
+    /** @param before the key that endorses the new one */
     Next begin(VoterFolder voter, String file, VerifierKey before) {
         return begin(voter, new Next(file, before));
     }
 
-    /** Names the new key, on the disk before the key is. */
+    /** Durably records the pending key, before the key itself is written. */
     Next begin(VoterFolder voter, Next next) {
         voter.create();
         String theft = next.theft().map(since -> since + "\n").orElse("");
@@ -154,7 +155,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         return next;
     }
 
-    /** Forgets which key was to come; its file goes when the next change ends. */
+    /** Discards the pending key; its file is deleted when the next rotation finishes. */
     void giveUp() {
         try {
             Files.deleteIfExists(nextFile());
@@ -163,13 +164,13 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         }
     }
 
-    /** The key that signed last, as far as the folder tells; the private half may be gone. */
+    /** Returns the last active key according to these files; its private key may be lost. */
     Optional<VerifierKey> known() {
         Optional<VerifierKey> kept = lines(currentFile()).skip(1).findFirst().map(KeyFiles::key);
         return kept.or(this::published);
     }
 
-    /** The line's key in {@code log.vkey}. */
+    /** Returns this algorithm's key from {@code log.vkey}. */
     Optional<VerifierKey> published() {
         return lines(data.resolve("log.vkey"))
                 .flatMap(text -> parsed(text).stream())
@@ -177,7 +178,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
                 .findFirst();
     }
 
-    /** As {@link #known}. */
+    /** Like {@link #known}, but fails if there is no key. */
     VerifierKey present() {
         return known().orElseThrow(() -> new LedgerException.Unavailable(
                 "The key was not changed: " + data.resolve("log.vkey") + " must contain the current key (" + line.label()
@@ -185,7 +186,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
                 null));
     }
 
-    /** Keeps in mind that this key of a further line signs. */
+    /** Records the active key of an additional algorithm. */
     void keep(String file, VerifierKey key) {
         String told = file + "\n" + key.text() + "\n";
         if (!VoterFolder.read(currentFile()).map(KeyFiles::text).equals(Optional.of(told))) {
@@ -194,8 +195,8 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
     }
 
     /**
-     * From now on the new key signs; whoever is trusted by a policy of this folder is trusted under it. The key first:
-     * a node does not start under it before an entry tells of it, and never under a policy that names another one.
+     * Activates the new key and updates the local witness policy to match. The key comes first: a node does not start
+     * with it until it is announced, so it never runs with a policy that names another key.
      */
     void use(Next next, VerifierKey key) {
         if (line == SignatureAlgorithm.ED25519) {
@@ -211,7 +212,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
                         policy, bytes(text.replace(next.before().text(), key.text()))));
     }
 
-    /** Removes every other key that ever signed: what is not there cannot be stolen. */
+    /** Deletes all other keys of this algorithm, so that they cannot be stolen. */
     void finish(Next next, List<VoterFolder> voters) {
         try {
             remove(name -> isOfLine(name) && !name.startsWith(next.file()), voters);
@@ -222,8 +223,8 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
     }
 
     /**
-     * On a cluster's node, where an entry ended the key of before already: broken off anywhere, the node has no key, or the
-     * new one, and never that of before.
+     * Switches a cluster node to the new key after an entry retired the old one. If interrupted, the node is left with
+     * no key or the new one, never the old one.
      */
     void succeed(Next next, VerifierKey key, VoterFolder voter) {
         try {
@@ -235,7 +236,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         }
     }
 
-    /** Name of the file in this voter's folder that holds the key; empty if none does. */
+    /** Finds the name of the voter's file that holds the key. */
     Optional<String> fileOf(VerifierKey key, VoterFolder voter) {
         try (Stream<Path> all = Files.list(voter.keys())) {
             return all.filter(file -> isOfLine(file.getFileName().toString()) && holds(file, key))
@@ -246,7 +247,7 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         }
     }
 
-    /** By a signature: whoever sent the file could have put the right certificate beside another private key. */
+    /** Tests with a signature, since a sender could pair the right certificate with another private key. */
     private static boolean holds(Path file, VerifierKey key) {
         byte[] trial = bytes("chancery key trial v1");
         try {
@@ -262,7 +263,9 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         }
     }
 
-    /** Removes a further line that ended, with its keys. {@code log.vkey} first: it would tell of the line once more. */
+    /**
+     * Removes an additional algorithm and its keys. Updates {@code log.vkey} first, which would otherwise revive it.
+     */
     void forget(List<VoterFolder> voters) {
         try {
             Path all = data.resolve("log.vkey");
@@ -290,12 +293,12 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
         }
     }
 
-    /** Whether a file of this name in a voter's {@code keys} belongs to this line. */
+    /** Returns whether a file of this name in a voter's {@code keys} belongs to this algorithm. */
     boolean isOfLine(String name) {
         return name.startsWith(first()) || name.startsWith(prefix() + "-");
     }
 
-    /** Whom this folder's readers trust; empty if there is no such file. */
+    /** Reads the node's witness policy; empty if there is none. */
     Optional<WitnessPolicy> policy() {
         Path file = data.resolve("witnesses.policy");
         try {
@@ -320,8 +323,8 @@ record KeyFiles(Path data, SignatureAlgorithm line) {
     }
 
     /**
-     * {@code log.keys} as it lies there; empty if it is gone though a key of this folder was changed, so that nobody is
-     * told that nothing became of it.
+     * Returns the content of {@code log.keys}. Empty if the file is missing after a key change, so that an empty
+     * history is never wrongly published.
      */
     static Optional<String> told(Path data) {
         Optional<String> file = VoterFolder.read(data.resolve("log.keys")).map(KeyFiles::text);

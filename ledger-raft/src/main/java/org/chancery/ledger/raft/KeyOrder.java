@@ -22,13 +22,14 @@ import org.chancery.ledger.verify.Officers;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * An order about a log's keys: what is to become of them, and the signatures of those who want it over exactly that.
+ * The officers' authorisation of a log key change; creates entries signed by them.
  *
- * <p>Each signs {@link KeyEvent#order}, with Ed25519. Who may order stands in {@code officers.vkey}, see {@link Officers}.
+ * <p>Each officer signs {@link KeyEvent#order} with Ed25519. The officers are listed in {@code officers.vkey}; see
+ * {@link Officers}.
  */
 public final class KeyOrder {
 
-    /** The entry of an officer's key in its file. */
+    /** Key store alias of an officer's key. */
     public static final String ROLE = "officer";
 
     private static final int VERSION = 3;
@@ -44,8 +45,8 @@ public final class KeyOrder {
     }
 
     /**
-     * @param needed how many different officers must order it
-     * @throws LedgerException.Unavailable if fewer do, or one is none
+     * @param needed number of distinct officers required
+     * @throws LedgerException.Unavailable if there are too few, or one is not an active officer
      */
     static KeyOrder of(String origin, Path officersFile, List<LogKeys.Officer> officers, int needed) {
         List<VerifierKey> known = known(officersFile);
@@ -73,9 +74,9 @@ public final class KeyOrder {
     }
 
     /**
-     * The name stands in the record between quotation marks, as it is.
+     * Validates an officer's name, which is written into the JSON record unescaped.
      *
-     * @throws LedgerException.Unavailable if that cannot be read back
+     * @throws LedgerException.Unavailable if it would need escaping
      */
     public static void requirePlain(String name) {
         if (name.contains("\"") || name.contains("\\")) {
@@ -84,10 +85,9 @@ public final class KeyOrder {
     }
 
     /**
-     * The record of these events; the same events by the same officers always have the same id, so that none is recorded
-     * twice.
+     * Creates the entry for these events. Its id is derived from the events and officers, so retries are deduplicated.
      *
-     * @param refused index of an entry that has that id and says something else; negative if there is none
+     * @param refused index of a different entry with that id; negative if there is none
      */
     Entry entry(List<KeyEvent> events, String node, long term, Instant at, long refused) {
         String transitions = KeyEvent.json(events);
@@ -97,7 +97,7 @@ public final class KeyOrder {
                         + Base64.getEncoder().encodeToString(one.key().sign(order.getBytes(StandardCharsets.UTF_8)))
                         + "\"}")
                 .collect(Collectors.joining(",", "[", "]"));
-        // With the signatures: a member in other hands could foresee the order, and put something else in its place.
+        // Include the signatures, or a compromised member could predict the id and claim it first.
         UUID id = UUID.nameUUIDFromBytes(
                 (order + authority + (refused < 0 ? "" : refused)).getBytes(StandardCharsets.UTF_8));
         String record = "{\"authority\":" + authority + ",\"id\":\"" + text(id) + "\",\"kind\":\"" + KeyEvent.KIND
@@ -106,7 +106,7 @@ public final class KeyOrder {
         return new Entry(id, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
-    /** As every record writes its id: the 16 bytes in base64url. */
+    /** Encodes an id as in all records: its 16 bytes in base64url. */
     private static String text(UUID id) {
         byte[] bytes = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits())
@@ -115,7 +115,7 @@ public final class KeyOrder {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** Those who hold office now; who gave it up stands in the file for what they ordered before. */
+    /** Returns the active officers. Former officers stay in the file so that their past changes verify. */
     private static List<VerifierKey> known(Path file) {
         try {
             if (Files.exists(file)) {

@@ -19,10 +19,10 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.Officers;
 import org.chancery.ledger.verify.Trust;
 
-/** Makes a lost {@code log.keys} again out of the log's own entries, see {@link LogKeys#rebuilt}. */
+/** Rebuilds a lost {@code log.keys} from the log's entries; see {@link LogKeys#rebuilt}. */
 public final class KeyRecovery {
 
-    /** Few: each leaf may hold a megabyte of a document. */
+    /** Small, because each leaf may hold a megabyte of a document. */
     private static final int STRIDE = 32;
 
     private static final int MOST = 999;
@@ -72,7 +72,7 @@ public final class KeyRecovery {
         }
     }
 
-    /** The log's entries about its keys, whoever wrote them, in their order. Reads the whole log. */
+    /** Scans the whole log and visits each key entry in order, authorised or not. */
     static void eachAboutKeys(Ledger ledger, String origin, Consumer<Leaf> taker) {
         long size = ledger.head().size();
         for (long from = 0; from < size; from += STRIDE) {
@@ -87,7 +87,7 @@ public final class KeyRecovery {
         }
     }
 
-    /** Whoever had a stolen key could write such entries; readers would believe that other keys ended. */
+    /** Filters out entries that the holder of a stolen key could have written to retire other keys. */
     private static boolean isOrdered(Trust trust, String receipt) {
         List<KeyAuthority> authorities = trust.inTheLightOf(new KeyHistory(List.of(receipt))).limits().acts().stream()
                 .map(act -> act.authority())

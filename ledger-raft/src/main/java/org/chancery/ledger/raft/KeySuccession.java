@@ -24,10 +24,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * With which keys a cluster's node signs for the log: with those that its own log names, on every node the same. After each
- * entry about keys, before the store has it, and at each start the node {@linkplain #settle settles} with what the log
- * says. So a key that an entry ended signs no tree that has the entry. The next key came before, sealed for each node, from
- * the one on which {@link KeyChange} runs; who has not got it signs nothing, and asks the others.
+ * Keeps a cluster node's signing keys in line with its log, so that all nodes use the same ones. It
+ * {@linkplain #settle reconciles} at startup and before each key entry is stored, so a retired key never signs a tree
+ * containing its retirement. The node running {@link KeyChange} distributes the next key in advance, encrypted for each
+ * node. A node without it stops signing and requests it from its peers.
  */
 final class KeySuccession {
 
@@ -48,12 +48,12 @@ final class KeySuccession {
     private final SharedKeys keys;
     private final KeyEntries entries;
     private final Members members;
-    /** Not while the keys are changed in this process: then {@link KeyChange} says what signs. */
+    /** False while this process rotates the keys, when {@link KeyChange} selects the active key. */
     private final boolean follows;
 
     private record Read(long index, byte[] publicPart) {}
 
-    /** Entries about keys since the start: the store gets them a moment later. */
+    /** Key entries seen since startup, which may not be in the store yet. */
     private final List<Read> read = new ArrayList<>();
 
     private volatile Consumer<List<VerifierKey>> changed = signing -> {};
@@ -77,7 +77,7 @@ final class KeySuccession {
         return entries;
     }
 
-    /** @param told the log's Ed25519 keys: the present one, and the next one from the moment at which it is known */
+    /** @param told receives the log's Ed25519 keys: the current one, and the next as soon as it is known */
     void onChange(Consumer<List<VerifierKey>> told) {
         changed = told;
     }
@@ -104,7 +104,7 @@ final class KeySuccession {
         }
     }
 
-    /** @param coming what the store is about to take */
+    /** @param coming entries that the store is about to append */
     private synchronized void settle(List<Read> coming) {
         if (!follows) {
             return;
@@ -129,7 +129,7 @@ final class KeySuccession {
         }
     }
 
-    /** Whether the line's key is here, and in use. */
+    /** Activates the expected key of one algorithm; returns false if this node lacks it. */
     private boolean isSettled(KeyFiles files, List<KeyEvent> events) {
         VerifierKey present = files.known().orElseThrow();
         Optional<VerifierKey> due = due(files, events);
@@ -152,8 +152,8 @@ final class KeySuccession {
     }
 
     /**
-     * With which key the line is to sign: the one that it signed with, or whatever came after it. One that was put in its
-     * place here counts only once the log leads to it: until then the other nodes do not sign with it.
+     * Returns the key that should be active: the last active one or its successor. A locally activated key counts only
+     * once the log leads to it, since other nodes do not use it before then.
      */
     static Optional<VerifierKey> due(KeyFiles files, List<KeyEvent> events) {
         return files.next()
@@ -164,8 +164,8 @@ final class KeySuccession {
     }
 
     /**
-     * The key itself while it has not ended, then the last one that was named after it and did not come to nothing, and so
-     * on; empty if none was yet.
+     * Returns the key itself unless retired, otherwise (recursively) its latest successor that was not abandoned; empty
+     * if there is none yet.
      */
     static Optional<VerifierKey> heir(List<KeyEvent> events, VerifierKey key) {
         return heir(events, key, new HashSet<>());
@@ -183,7 +183,7 @@ final class KeySuccession {
                 .findFirst();
     }
 
-    /** Keys of the same line that entries named to follow this one, in their order. */
+    /** Returns the announced successors of this key with the same algorithm, in log order. */
     static List<VerifierKey> namedAfter(List<KeyEvent> events, VerifierKey key) {
         return events.stream()
                 .filter(event -> event instanceof KeyEvent.Added added
@@ -198,10 +198,10 @@ final class KeySuccession {
     }
 
     /**
-     * Gives the next key to the other nodes, so that it outlives this one.
+     * Sends the next key to the other nodes, so that it survives the loss of this one.
      *
-     * @param naming the public part of the entry that names it, as the officers ordered it
-     * @throws LedgerException.Unavailable if most nodes would not have it
+     * @param naming public part of the officer-signed entry that announces it
+     * @throws LedgerException.Unavailable if no majority would hold the key
      */
     void handOut(KeyFiles.Next next, byte[] naming) {
         List<String> without = new ArrayList<>();
@@ -237,7 +237,7 @@ final class KeySuccession {
                     .orElseThrow(() -> new IOException("no officer in its officers.vkey authorised the change"));
             KeyFiles line = new KeyFiles(data, added.key().algorithm());
             if (line.known().filter(added.key()::equals).isPresent()) {
-                return DONE; // a command that is repeated
+                return DONE; // a retried command
             }
             if (line.known().filter(added.after()::equals).isEmpty()) {
                 throw new IOException("its active key is not the one being retired");
@@ -253,7 +253,7 @@ final class KeySuccession {
         }
     }
 
-    /** @return name of the file in which the key lies now; one that was lost gets its name back, for another tells of a change */
+    /** @return the key's file name; a lost key gets its old name back, since a new name would imply a rotation */
     private synchronized String install(KeyFiles line, Map<String, byte[]> files, VerifierKey expected)
             throws IOException {
         Optional<String> here = line.fileOf(expected, slot.folder());
@@ -301,7 +301,7 @@ final class KeySuccession {
         return ("chancery log key v1 " + member).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** @param question who asks, and of which line */
+    /** @param question the requesting node and the algorithm */
     private byte[] present(byte[] question) {
         String[] asked = new String(question, StandardCharsets.UTF_8).split("\n");
         if (keys.logKey().isEmpty()) {
@@ -311,7 +311,7 @@ final class KeySuccession {
         return sealed(asked[0], line.current(), DONE);
     }
 
-    /** This node has no key to sign with; called on the thread that wants to sign. */
+    /** Fetches missing signing keys from peers. Called on the thread that needs to sign. */
     private LogKey fetched() {
         List<KeyEvent> events = entries.ordered();
         for (SignatureAlgorithm algorithm : SignatureAlgorithm.values()) {

@@ -15,8 +15,8 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
 
 /**
- * See {@link Members#confirmsLead}. Ratis's read index would not do: it asks nobody again for an index that was confirmed
- * once, and that of a leader that is cut off stays the same.
+ * Implements {@link Members#confirmsLead}. Ratis's read index is unsuitable: it never reconfirms an index, and the
+ * index of a partitioned leader does not change.
  */
 final class LeadCheck {
 
@@ -27,7 +27,7 @@ final class LeadCheck {
     private final Supplier<Optional<RaftServer.Division>> group;
     private final Executor asking;
 
-    /** Answers the others from now on. */
+    /** Registers the handler for peers' term requests. */
     LeadCheck(Members members, Supplier<Optional<RaftServer.Division>> group, Executor asking) {
         this.members = members;
         this.group = group;
@@ -53,7 +53,7 @@ final class LeadCheck {
 
     private boolean confirms(RaftServer.Division own) throws InterruptedException {
         long term = own.getInfo().getCurrentTerm();
-        boolean twoMajorities = !own.getRaftConf().getPreviousPeers().isEmpty(); // for a moment, as nodes come and go
+        boolean twoMajorities = !own.getRaftConf().getPreviousPeers().isEmpty(); // briefly, during a membership change
         if (!own.getInfo().isLeaderReady() || twoMajorities) {
             return false;
         }

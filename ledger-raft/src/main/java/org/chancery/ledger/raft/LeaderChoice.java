@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raft elects whoever has the newest log; in a cluster that is not enough. Who leads the ledger leads the keys of persons
- * and the side ledgers, too, since an application needs them all and each is written through its leader. And a node whose engine is still starting
- * gives the lead to one whose engine can act, if there is one; so does one with the role of a standby. Once both groups have a leader, this voter has founded
- * them: from then on an empty folder is one that was lost. Shards have leaders of their own, see {@link ShardLead}.
+ * Moves leadership to the right cluster node, since Raft elects by log freshness alone. The main ledger's leader also
+ * takes over the subject key group and the side ledgers, because an application writes to all of them. A standby, or a
+ * node whose engine is still starting, transfers leadership to a ready engine node if there is one. Once the ledger and
+ * key groups both have a leader, bootstrap is complete, and from then on an empty directory means lost data. Shards
+ * have their own leaders; see {@link ShardLead}.
  */
 final class LeaderChoice implements AutoCloseable {
 
@@ -25,7 +26,7 @@ final class LeaderChoice implements AutoCloseable {
     private static final long PACE_MILLIS = 200;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** Between a standby's attempts to make way: while one lasts, nothing is written. */
+    /** Polls between a standby's transfer attempts, each of which blocks writes. */
     private static final int STANDBY_TURNS = 25;
 
     private final Voter voter;
@@ -34,7 +35,7 @@ final class LeaderChoice implements AutoCloseable {
     private final NodeList nodes;
     private final VoterFolder folder;
     private final Thread thread;
-    /** Who is asking for the lead, by group; of the thread above. */
+    /** Transfer threads by group; accessed only by the polling thread. */
     private final Map<String, Thread> taking = new HashMap<>();
 
     private boolean founded;
@@ -86,7 +87,7 @@ final class LeaderChoice implements AutoCloseable {
         voter.groups().forEach(this::take);
     }
 
-    /** Each on a thread of its own: a leader that does not answer holds one up for minutes, and must keep no other one. */
+    /** Uses one thread per group, since an unresponsive leader can block a request for minutes. */
     private void take(String name, RaftServer.Division group) {
         RaftPeerId self = RaftPeerId.valueOf(voter.id());
         RaftPeerId leader = group.getInfo().getLeaderId();

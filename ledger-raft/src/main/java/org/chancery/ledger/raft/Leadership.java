@@ -10,10 +10,10 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.chancery.ledger.LedgerException;
 
-/** Whether a member leads its group with a majority behind it at this moment. */
+/** Checks whether a member is currently the leader and has a responsive majority. */
 final class Leadership {
 
-    /** How long a lacking quorum may come back before a write is refused. */
+    /** Time to wait for a quorum before rejecting a write. */
     private static final Duration PATIENCE = Duration.ofMillis(1_500);
 
     private static final long LOOK_AGAIN_MILLIS = 10;
@@ -22,23 +22,21 @@ final class Leadership {
     private final DivisionInfo member;
     private final Predicate<String> running;
 
-    /**
-     * @param running false for a peer that is known to be stopped, whatever it answered a moment ago
-     */
+    /** @param running false for a peer known to be stopped, even if it responded recently */
     Leadership(RaftServer.Division group, Predicate<String> running) {
         this.group = group;
         this.member = group.getInfo();
         this.running = running;
     }
 
-    /** The term in which this member leads, has applied everything before its term, and a majority answers. */
+    /** Returns the term if this member leads, has applied all earlier terms and has a responsive majority. */
     Optional<Long> writableTerm() {
         long term = member.getCurrentTerm();
         boolean writable = member.isLeader() && member.isLeaderReady() && answering() >= majority();
         return writable && member.getCurrentTerm() == term ? Optional.of(term) : Optional.empty();
     }
 
-    /** @throws LedgerException.NoQuorum if it does not come within a short while */
+    /** @throws LedgerException.NoQuorum if the member does not become writable shortly */
     long awaitWritable() {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -58,7 +56,7 @@ final class Leadership {
         }
     }
 
-    /** This member and the followers that answered recently; only a leader knows of followers. A new one does not count yet. */
+    /** Counts this member and the voting followers that responded recently. Only a leader knows its followers. */
     private int answering() {
         int answering = 1;
         for (ServerRpcProto follower : member.getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {

@@ -20,30 +20,29 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 
 /**
- * How a voter that fell behind the leader's Raft log catches up: it asks the leader's store for the leaves it lacks,
- * part by part, until a part reaches the leader's end.
+ * Catches up a voter that is behind the start of the leader's Raft log, by copying the missing leaves from the leader's
+ * store in chunks.
  *
- * <p>Request: first leaf wanted (8 bytes). Answer: Raft term (8) and index (8) applied to the answering store, its
- * number of leaves (8), the root over those before the first one wanted, or over all if there are fewer (32), then
- * leaves: term (8), id (16), length (4) and bytes of the public part, length (4) and bytes
- * of the private part.
+ * <p>Request: first leaf wanted (8 bytes). Response: the store's applied Raft term (8) and index (8), its leaf count
+ * (8), the root over the leaves before the first one wanted, or over all if there are fewer (32), then for each leaf:
+ * term (8), id (16), length (4) and bytes of the public part, length (4) and bytes of the private part.
  */
 final class LeafCopy {
 
-    /** An answer ends after the leaf that passes this many bytes. */
+    /** A response ends with the leaf that reaches this size. */
     private static final int PART_BYTES = 1 << 20;
 
     private static final int LEAVES_READ_AT_ONCE = 16;
 
-    /** Between a copy that failed and the next attempt. */
+    /** Delay before retrying a failed copy. */
     static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Sends a request to a peer and gives back its answer. */
+    /** Sends a request to a peer and returns its response. */
     @FunctionalInterface
     interface Source {
         ByteString ask(ByteString peerId, ByteString request) throws IOException;
 
-        /** Who leads, and where it listens: a leader that is being replaced stands in the list of nodes no more. */
+        /** Registers the leader's address, since a leader being replaced is no longer in the node list. */
         default void met(RaftPeerProto leader) {}
     }
 
@@ -51,7 +50,11 @@ final class LeafCopy {
 
     private LeafCopy() {}
 
-    /** Copies on a thread of its own. @return the Raft entry that the copy includes */
+    /**
+     * Copies on a background thread.
+     *
+     * @return the last Raft entry that the copy includes
+     */
     static CompletableFuture<TermIndex> inBackground(
             Source source, ByteString leader, Consumer<Leaf> taker, LogStore store) {
         CompletableFuture<TermIndex> done = new CompletableFuture<>();
@@ -59,7 +62,7 @@ final class LeafCopy {
             try {
                 done.complete(copy(source, leader, taker, store));
             } catch (IOException | RuntimeException e) {
-                // The leader calls again at once.
+                // Back off, because the leader retries immediately.
                 LockSupport.parkNanos(AGAIN_NANOS);
                 done.completeExceptionally(e);
             }
@@ -88,11 +91,10 @@ final class LeafCopy {
     }
 
     /**
-     * Fills a store that takes no part in the group up to just these leaves, and no further. Adds nothing to one that
-     * holds other leaves than this log.
+     * Fills a store outside the group exactly up to the given head. Adds nothing if its history differs.
      *
-     * @param until a head that was signed
-     * @throws IOException if the peer does not answer
+     * @param until a signed tree head
+     * @throws IOException if the peer does not respond
      */
     static void upTo(Source source, ByteString peer, LogStore store, Head until) throws IOException {
         while (store.size() < until.size()) {
@@ -110,12 +112,12 @@ final class LeafCopy {
         }
     }
 
-    /** How many leaves a peer has. */
+    /** Returns a peer's leaf count. */
     static long size(Source source, ByteString peer) throws IOException {
         return part(source, peer, Long.MAX_VALUE).size();
     }
 
-    /** This leaf of a peer, and as many after it as one answer holds. */
+    /** Fetches one chunk of a peer's leaves, starting at this index. */
     static List<Leaf> leaves(Source source, ByteString peer, long from) throws IOException {
         List<Leaf> leaves = part(source, peer, from).leaves();
         if (leaves.isEmpty()) {
@@ -128,7 +130,7 @@ final class LeafCopy {
         return decode(source.ask(peer, wrap(ByteBuffer.allocate(Long.BYTES).putLong(from))), from);
     }
 
-    /** What is copied on top of other leaves would make a log that nobody else has. */
+    /** Checks the common prefix, since copying onto different leaves would fork the log. */
     private static void requireSameRoot(LogStore store, long size, Hash leaders) {
         Hash own = store.root(size);
         if (!own.equals(leaders)) {
@@ -150,13 +152,13 @@ final class LeafCopy {
                         + " the one to move away");
     }
 
-    /** Asks only how far a peer is. */
+    /** Returns a request for the peer's position only, without leaves. */
     static ByteString noLeaves() {
         return ByteString.copyFrom(
                 ByteBuffer.allocate(Long.BYTES).putLong(Long.MAX_VALUE).flip());
     }
 
-    /** The asked peer's side. */
+    /** Handles a request on the serving peer. */
     static ByteString answer(ByteString request, LogStore store, Object appliesUnder) {
         long from = request.asReadOnlyByteBuffer().getLong();
         LogStore.Applied applied;

@@ -14,11 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands every new leaf of one voter to the local caller who waits for it, or else to the follower.
+ * Delivers each new leaf of a voter to the local caller waiting for it, or else to the commit listener.
  *
- * <p>It outlives a restart of its voter, so a follower goes on being told. The one who applies the log holds this
- * object's monitor from the moment a leaf enters the store until it is delivered; {@link #follow} takes the same
- * monitor, so no leaf falls between the two.
+ * <p>It survives voter restarts, so the listener stays subscribed. The apply thread holds this object's monitor from
+ * storing a leaf until delivering it; {@link #follow} takes the same monitor, so no leaf is missed.
  */
 final class LeafDelivery {
 
@@ -33,7 +32,7 @@ final class LeafDelivery {
         return from;
     }
 
-    /** Joins the wait for this record, or begins it; {@code begun} tells the caller to propose. */
+    /** Returns the pending append for this record. If it is new, sets the flag, and the caller must propose it. */
     AwaitedAppend await(UUID id, AtomicBoolean begun) {
         return awaited.computeIfAbsent(id, missing -> {
             begun.set(true);
@@ -41,29 +40,29 @@ final class LeafDelivery {
         });
     }
 
-    /** Ends a wait that its caller gave up, so that the leaf goes to the follower if it comes. */
+    /** Removes an abandoned append, so that its leaf, if committed, goes to the listener. */
     void forget(UUID id, AwaitedAppend wait) {
         awaited.remove(id, wait);
     }
 
-    /** Whether nobody wants this record in the log any more. */
+    /** Returns whether no caller wants this record appended any more. */
     boolean withdrawn(UUID id) {
         AwaitedAppend wait = awaited.get(id);
         return wait == null || wait.withdrawn();
     }
 
-    /** Whether somebody still wants this record in the log; asked at the last moment before it enters. */
+    /** Marks the record as proposed just before it enters the log; false if no caller wants it any more. */
     boolean propose(UUID id) {
         AwaitedAppend wait = awaited.get(id);
         return wait != null && wait.propose();
     }
 
-    /** It did not enter the log after all, for the sake of another record of its entry. */
+    /** Reverts the mark when another record in the same Raft entry was withdrawn. */
     void notProposed(UUID id) {
         Optional.ofNullable(awaited.get(id)).ifPresent(AwaitedAppend::notProposed);
     }
 
-    /** A new leaf; call it in leaf order, holding this monitor since before the leaf was stored. */
+    /** Delivers a new leaf. Call in leaf order, holding this monitor since before the leaf was stored. */
     void committed(Leaf leaf) {
         AwaitedAppend wait = awaited.remove(leaf.id());
         if (wait == null || !wait.answer(new Committed(leaf.id(), leaf.index(), leaf.term()))) {
@@ -71,12 +70,12 @@ final class LeafDelivery {
         }
     }
 
-    /** The record already stands in the log: its leaf was delivered before. */
+    /** Completes the append of a record that is already in the log and was delivered earlier. */
     void repeated(Committed committed) {
         Optional.ofNullable(awaited.remove(committed.id())).ifPresent(wait -> wait.answer(committed));
     }
 
-    /** A leaf that was appended here for another member: whoever follows the log has to hear of it. */
+    /** Notifies the listener of a leaf that was appended here on behalf of another member. */
     void passOn(Leaf leaf) {
         follower.ifPresent(told -> tell(told, leaf));
     }
@@ -85,7 +84,7 @@ final class LeafDelivery {
         Optional.ofNullable(awaited.remove(id)).ifPresent(wait -> wait.refuse(refusal));
     }
 
-    /** A follower's failure is its own: it must not stop the log from being applied. */
+    /** Calls the listener, whose failures must not stop the log from being applied. */
     private static void tell(Follower told, Leaf leaf) {
         try {
             told.committed(leaf);

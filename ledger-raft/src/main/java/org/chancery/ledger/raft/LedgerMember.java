@@ -9,14 +9,14 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.log.LogStore;
 
-/** What a running voter has of one ledger: its place in the Raft group, its store, and who signs its checkpoints. */
+/** A running voter's replica of one ledger: its Raft group, store and checkpoint signer. */
 record LedgerMember(Voter voter, RaftGroupId group, LogStore store, CheckpointSigner signer) {
 
     RaftServer.Division division() {
         return voter.division(group);
     }
 
-    /** Proposes to this member itself; it answers with an error if it does not lead. */
+    /** Submits proposals to the local Raft server, which replies with an error if it is not the leader. */
     CompletableFuture<RaftClientReply> submit(ByteString proposals) throws IOException {
         return voter.submit(group, proposals, RaftClientRequest.writeRequestType());
     }

@@ -23,15 +23,14 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 
 /**
- * Appends every committed record to this voter's permanent store, the same leaf on every voter.
+ * Appends every committed record to this voter's permanent store, producing the same leaf on every voter.
  *
- * <p>What it answers depends on the Raft log alone: an entry that reaches the log in another term than its proposer
- * decided in makes no leaf anywhere, and neither does a record the log already holds. An entry may carry several records,
- * each judged by itself. The index of the last applied
- * Raft entry lies in the store with the leaf, so a restart goes on from there and applying again changes nothing.
+ * <p>Results depend only on the Raft log. A record produces no leaf if it reaches the log in a different term from the
+ * one it was decided in, or if it is a duplicate. A Raft entry may carry several records, each checked separately. The
+ * applied Raft index is stored with the leaf, so a restart resumes there and reapplying is idempotent.
  *
- * <p>A snapshot is the store itself: taking one means syncing it. A voter that needs purged entries copies the leaves
- * from the leader's store ({@link LeafCopy}).
+ * <p>The store is the snapshot: taking one syncs it. A voter that needs purged entries copies the leaves from the
+ * leader's store ({@link LeafCopy}).
  */
 final class LedgerStateMachine extends DurableMachine {
 
@@ -44,11 +43,11 @@ final class LedgerStateMachine extends DurableMachine {
     private final Consumer<LedgerException> broken;
 
     /**
-     * @param nodes told what may be about the cluster's nodes
-     * @param questions answers what peers ask beside the log
-     * @param advanced told after each new leaf, on the applying thread
-     * @param peers where to get leaves that the leader's Raft log no longer has
-     * @param broken told why this voter can apply no more; Raft closes it then
+     * @param nodes notified of entries and configurations that may affect the cluster
+     * @param questions handles peer requests outside the log
+     * @param advanced called on the apply thread after each new leaf
+     * @param peers source of leaves that the leader's Raft log no longer has
+     * @param broken notified when this voter can no longer apply entries; Raft then closes it
      */
     LedgerStateMachine(
             LogStore store,
@@ -65,7 +64,7 @@ final class LedgerStateMachine extends DurableMachine {
         this.advanced = advanced;
         this.peers = peers;
         this.broken = broken;
-        // What was read back may not have reached the disk yet; from now on Raft relies on it.
+        // Recovered data may not be durable yet, and Raft is about to rely on it.
         store.sync();
         startAfter(applied());
     }
@@ -81,8 +80,8 @@ final class LedgerStateMachine extends DurableMachine {
     }
 
     /**
-     * Refuses here already what nobody wants any more: whatever is refused later keeps one of the leader's permits for
-     * entries under way, see {@link RaftSettings}.
+     * Rejects withdrawn proposals early, because a later rejection leaks one of the leader's pending-request permits;
+     * see {@link RaftSettings}.
      */
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
@@ -107,7 +106,7 @@ final class LedgerStateMachine extends DurableMachine {
         return transaction;
     }
 
-    @SuppressWarnings("unchecked") // as startTransaction has put them there
+    @SuppressWarnings("unchecked") // set by startTransaction
     private static List<Proposal> proposals(TransactionContext transaction) {
         return (List<Proposal>) transaction.getStateMachineContext();
     }
@@ -122,7 +121,7 @@ final class LedgerStateMachine extends DurableMachine {
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
-    /** Whatever fails here ends this voter, which says why; the others go on. */
+    /** Applies a change under the dispatcher's lock. A failure is reported and stops this voter only. */
     private void inOrder(Runnable change) {
         try {
             synchronized (delivery) {
@@ -172,7 +171,7 @@ final class LedgerStateMachine extends DurableMachine {
         super.notifyTermIndexUpdated(term, index);
     }
 
-    /** Who copies leaves is told of a configuration far ahead, and of those before it when Raft comes to them. */
+    /** Ignores out-of-order configurations: a voter copying leaves receives a later one before the earlier ones. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         inOrder(() -> {
@@ -199,7 +198,7 @@ final class LedgerStateMachine extends DurableMachine {
                 .whenComplete((reached, failure) -> copyFailed(failure));
     }
 
-    /** Takes a leaf from a peer's store. */
+    /** Appends a leaf copied from a peer's store. */
     private void copied(Leaf leaf) {
         inOrder(() -> {
             if (leaf.index() != store.head().size()) {
@@ -221,7 +220,7 @@ final class LedgerStateMachine extends DurableMachine {
         return reached;
     }
 
-    /** Nobody closes a voter whose store fails on a thread of our own, so this does. */
+    /** Closes the voter if its store failed on the copy thread, which Raft would not notice. */
     private void copyFailed(Throwable failure) {
         if (failure instanceof CompletionException && failure.getCause() instanceof LedgerException cause) {
             if (cause instanceof LedgerException.DamagedStore) {

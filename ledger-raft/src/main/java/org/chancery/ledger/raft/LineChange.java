@@ -17,9 +17,9 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * Begins and ends a line of P-256 or SM2 under the checkpoints of a log that has entries. Its first start needs no order:
- * nobody knows the log yet, and {@code log.vkey} names all its keys. Later on, whoever demands a line has to learn from
- * an entry that there is one, and that there is none any more.
+ * Adds or removes P-256 or SM2 checkpoint signatures on a non-empty log. The first start needs no authorisation, since
+ * the log has no verifiers yet and {@code log.vkey} lists all its keys. Later changes must be announced in an entry,
+ * for verifiers that require the algorithm.
  */
 public final class LineChange {
 
@@ -28,7 +28,7 @@ public final class LineChange {
     private final Signing.Algorithm algorithm;
     private final KeyFiles files;
 
-    /** @throws LedgerException.Unavailable on a cluster's node: its lines were settled when it was founded */
+    /** @throws LedgerException.Unavailable on a cluster node, whose algorithms are fixed at bootstrap */
     public LineChange(QuorumConfig config, Signing.Algorithm algorithm, Clock clock) {
         ClusterFile.requireNone(
                 config.data(),
@@ -39,10 +39,10 @@ public final class LineChange {
         this.files = new KeyFiles(config.data(), SharedKeys.line(algorithm));
     }
 
-    /** @throws LedgerException.Unavailable if the settings name other lines than those that entries began */
+    /** @throws LedgerException.Unavailable if the configured algorithms differ from the recorded ones */
     static void requireOrdered(QuorumConfig config) {
         if (!LocalGroup.hasBegun(config) && !ClusterFounding.isNode(config.data())) {
-            return; // a cluster's lines were settled when it was founded
+            return; // a new standalone log; a cluster's algorithms are already fixed at bootstrap
         }
         for (Signing.Algorithm algorithm : Signing.Algorithm.values()) {
             SignatureAlgorithm line = SharedKeys.line(algorithm);
@@ -119,7 +119,7 @@ public final class LineChange {
             throw refused("the log does not sign with it");
         }
         VerifierKey key = files.present();
-        // without the line: that a key ended is believed of whatever other key signs it
+        // sign without this algorithm: a retirement is accepted under any other key
         Set<Signing.Algorithm> others = EnumSet.noneOf(Signing.Algorithm.class);
         others.addAll(config.signing().further());
         others.remove(algorithm);

@@ -33,12 +33,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The voters of one process: {@code voter-1} is the engine's and leads when it can, the others keep the log only.
+ * The voters of one process: {@code voter-1} serves the engine and leads when it can; the others only replicate the
+ * log.
  *
- * <p><b>Damage.</b> A voter whose store is damaged does not run. If it is not {@code voter-1} and a majority is left,
- * the others go on without it. Moved away, its store (or its whole folder) is made anew from the leader's: it joins as
- * a newcomer that has no vote until the leader has told it of the group, since it forgot what it had acknowledged.
- * That is safe for one voter at a time.
+ * <p><b>Damage.</b> A voter with a damaged store does not start. The others continue if it is not {@code voter-1} and a
+ * majority remains. Once its store or directory is moved away, it is rebuilt from the leader. Having lost what it
+ * acknowledged, it cannot vote until the leader sends it the group configuration. This is safe for one voter at a time.
  */
 public final class LocalGroup implements AutoCloseable {
 
@@ -87,7 +87,7 @@ public final class LocalGroup implements AutoCloseable {
         this.diskWatch = seats.alone() ? Optional.empty() : Optional.of(new DiskWatch(config.disk(), first(), this));
     }
 
-    /** Of a cluster's node: the log says which others there are, and who is new gets what it needs. */
+    /** Makes a cluster node apply membership changes from the log and serve join requests. */
     private void shape(NodeList nodes) {
         Questions questions = first().questions();
         questions.shapedBy(new ClusterWatch(
@@ -96,22 +96,22 @@ public final class LocalGroup implements AutoCloseable {
     }
 
     /**
-     * Starts the voters that run here and waits a while: until {@code voter-1} can append records and make person keys,
-     * or, on a cluster's node, until it knows of a leader.
+     * Starts the local voters and waits, up to a timeout, until {@code voter-1} can append records and create subject
+     * keys or, in a cluster, until a leader is known.
      *
      * @throws LedgerException.DamagedStore if the store of {@code voter-1}, or of a majority, is damaged
-     * @throws LedgerException.Unavailable also if a key of the log was changed half-way, or the settings ask for
-     *     other lines than before, and no entry tells of it
+     * @throws LedgerException.Unavailable also if a log key change is incomplete, or the configured algorithms changed
+     *     without a log entry
      */
     public static LocalGroup start(QuorumConfig config) {
-        if (!ClusterFounding.isNode(config.data())) { // there the log itself says what signs, see KeySuccession
+        if (!ClusterFounding.isNode(config.data())) { // in a cluster the log determines the key; see ClusterLogKeyManager
             KeyChange.requireAnnounced(config.data());
         }
         LineChange.requireOrdered(config);
         return start(config, RaftSettings.USUAL, Clock.systemUTC());
     }
 
-    /** As {@link #start}, also half-way through a change of the log's keys. */
+    /** Like {@link #start}, but allowed during a log key change. */
     static LocalGroup startToChangeKeys(QuorumConfig config) {
         return start(config, RaftSettings.USUAL, Clock.systemUTC(), true);
     }
@@ -138,7 +138,7 @@ public final class LocalGroup implements AutoCloseable {
         }
     }
 
-    /** Whether any voter of this folder ever opened a store. */
+    /** Returns whether any voter in the data directory has ever opened a store. */
     public static boolean hasBegun(QuorumConfig config) {
         return Seats.of(config).here().stream().anyMatch(slot -> slot.folder().hasStore());
     }
@@ -170,7 +170,7 @@ public final class LocalGroup implements AutoCloseable {
         return personKeys;
     }
 
-    /** Who cosigns what the voters of this process sign. */
+    /** Returns the witnesses that cosign the local voters' checkpoints. */
     public GroupWitnesses witnesses() {
         return cosigning;
     }
@@ -180,24 +180,23 @@ public final class LocalGroup implements AutoCloseable {
         return keys.verifierKey().text();
     }
 
-    /** With what this process signs for the log at present. */
+    /** Returns the keys with which this process currently signs checkpoints. */
     Optional<LogKey> signs() {
         return keys.logKey();
     }
 
-    /** How the nodes of a cluster change the log's keys together; empty if all voters run here. */
+    /** Returns the coordinator of cluster-wide key changes; empty on a standalone node. */
     Optional<KeyDesk> keyDesk() {
         return keyDesk;
     }
 
-    /** Stops one voter; nothing happens if it does not run. */
+    /** Stops one voter, if it is running. */
     public synchronized void stop(String voter) {
         slot(voter).stop();
     }
 
     /**
-     * Starts a voter that was stopped or refused. If its port was taken in the meantime, all voters are started anew on
-     * new addresses.
+     * Starts a stopped or failed voter. If its port has been taken, all voters restart on new addresses.
      *
      * @throws LedgerException.DamagedStore if its store is damaged
      */
@@ -235,7 +234,7 @@ public final class LocalGroup implements AutoCloseable {
             stores.values().forEach(LogStore::close);
             throw e;
         }
-        // The first one stands for election at once; the others must listen by then.
+        // The first voter starts an election at once, so the others must already be listening.
         List<VoterSlot> order = new ArrayList<>(stores.keySet()).reversed();
         Predicate<RaftGroupId> begun = seats.begun(membership.get(), stores.values().stream());
         int spare = stores.size() - (slots.size() / 2 + 1);
@@ -296,7 +295,7 @@ public final class LocalGroup implements AutoCloseable {
                 .seenBy(slot);
     }
 
-    /** What is wrong with the stores of which voters, see {@link org.chancery.ledger.Quorum#verifyStores}. */
+    /** Returns store errors by voter; see {@link org.chancery.ledger.Quorum#verifyStores}. */
     public SortedMap<String, LedgerException> verifyStores() {
         SortedMap<String, LedgerException> wrong = new TreeMap<>();
         for (VoterSlot slot : slots.values()) {
@@ -309,24 +308,24 @@ public final class LocalGroup implements AutoCloseable {
         return wrong;
     }
 
-    /** The disks that its folders lie on. */
+    /** Returns the disk space of the voters' directories. */
     DiskSpace disk() {
         return config.disk();
     }
 
-    /** A way to append to one ledger through one voter. */
+    /** Creates an appender for one ledger on one voter. */
     Appending appending(LeafDelivery delivery) {
         return new Appending(delivery, config.appendTimeout(), this::runs);
     }
 
-    /** Whether all voters run in this process. */
+    /** Returns whether all voters run in this process. */
     boolean isAlone() {
         return seats.alone();
     }
 
     private boolean runs(String voter) {
         VoterSlot slot = slots.get(voter);
-        return slot == null || slot.running().isPresent(); // of one that runs elsewhere nobody here knows
+        return slot == null || slot.running().isPresent(); // remote voters are assumed to be running
     }
 
     private VoterSlot first() {
@@ -357,14 +356,14 @@ public final class LocalGroup implements AutoCloseable {
     }
 
     /**
-     * Stops all voters at once.
+     * Stops all voters in parallel.
      *
-     * @throws LedgerException.Unavailable if one does not stop in time: what is on the disk is sound all the same, as
-     *     after a crash
+     * @throws LedgerException.Unavailable if one does not stop in time; the data on disk is still valid, as after a
+     *     crash
      */
     @Override
     public void close() {
-        diskWatch.ifPresent(DiskWatch::close); // first: it would start a voter again
+        diskWatch.ifPresent(DiskWatch::close); // first, or it could restart a voter
         keyDesk.ifPresent(KeyDesk::close);
         closeAll();
     }

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.chancery.ledger.LedgerException;
 
-/** Addresses of voters on this machine. */
+/** Allocates loopback ports for local voters. */
 final class Loopback {
 
     static final String HOST = "127.0.0.1";
 
-    /** Below those that systems give to outgoing connections, one of which might take it before the voter does. */
+    /** Below the ephemeral range, so that an outgoing connection cannot take the port first. */
     private static final int LAST_PORT = 32_767;
 
     private static final int FIRST_PORT = 20_000;
@@ -23,8 +23,8 @@ final class Loopback {
     private Loopback() {}
 
     /**
-     * The port a voter listens on: the configured one, else the one it had, else a free one. What is chosen is kept in
-     * the voter's folder.
+     * Chooses a voter's port: the configured one, else its previous one, else a free one. The choice is stored in the
+     * voter's directory.
      *
      * @param others ports chosen for other voters; the result is added
      * @throws LedgerException.Unavailable if the configured port is taken

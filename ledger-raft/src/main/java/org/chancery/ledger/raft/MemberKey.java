@@ -43,12 +43,11 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.chancery.ledger.LedgerException;
 
 /**
- * A member's own P-256 key pair, by which its peers know it ({@link MemberTls}) and under which keys of the group are
- * wrapped for it: HPKE (RFC 9180) in base mode,
- * DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-256-GCM.
+ * A member's P-256 key pair. It authenticates the member to its peers ({@link MemberTls}) and wraps group keys for it:
+ * HPKE (RFC 9180) in base mode, DHKEM(P-256, HKDF-SHA256), HKDF-SHA256, AES-256-GCM.
  *
- * <p>It lies in a PKCS#12 file, the file's password beside it in {@code <file>.password}; its owner alone may read
- * either. The password keeps the key out of a copy of the one file, not from who can read the whole folder.
+ * <p>The key is stored in a PKCS#12 file and its password in {@code <file>.password}, both owner-only. The password
+ * protects against a leak of the key file alone, not against access to the whole directory.
  */
 final class MemberKey {
 
@@ -85,23 +84,20 @@ final class MemberKey {
         }
     }
 
-    /**
-     * Makes a new key in the place of one that was lost or is in other hands. What was wrapped for the old one, this
-     * member cannot open any more.
-     */
+    /** Replaces a lost or compromised key. The member can no longer unwrap anything wrapped for the old one. */
     static MemberKey replace(Path file, String member) {
         try {
             Files.deleteIfExists(
-                    file); // first: a crash from here on leaves a member without a key, which gets a new one
+                    file); // first: after a crash the member has no key and gets a new one
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Member key " + file + " cannot be replaced: " + e, e);
         }
         return in(file, member);
     }
 
-    /** Puts a key in the place of another one, and leaves it where it was, too. Broken off, it is done again. */
+    /** Copies a key over another. Can be repeated if interrupted. */
     static void copy(Path from, Path to) throws IOException {
-        // The password first: with the old key it does not fit, and the new one is still where it was.
+        // Password first: it invalidates the old key, and the new one is still at its source.
         VoterFolder.writeDurably(passwordOf(to), Files.readAllBytes(passwordOf(from)));
         VoterFolder.writeDurably(to, Files.readAllBytes(from));
     }
@@ -148,7 +144,7 @@ final class MemberKey {
         return hpke().serializePublicKey(pair.getPublic());
     }
 
-    /** The same of another member, as its certificate has it. */
+    /** Returns another member's public key from its certificate, as an uncompressed point. */
     static byte[] publicKey(X509Certificate member) {
         try {
             return hpke().serializePublicKey(PublicKeyFactory.createKey(
@@ -158,7 +154,7 @@ final class MemberKey {
         }
     }
 
-    /** Over the text, ECDSA with SHA-256, DER in Base64: whoever has the certificate can check it. */
+    /** Signs the text (ECDSA with SHA-256, DER in Base64); verifiable with the certificate. */
     String sign(byte[] text) {
         try {
             Signature signer = Signature.getInstance("SHA256withECDSA");
@@ -170,7 +166,7 @@ final class MemberKey {
         }
     }
 
-    /** By which the ledger tells this key from others: 16 hex digits, the beginning of its SHA-256. */
+    /** Returns the key's name in the ledger: the first 16 hex digits of its SHA-256. */
     String name() {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(publicKey());
@@ -180,7 +176,7 @@ final class MemberKey {
         }
     }
 
-    /** What the group knows this member by when it connects. */
+    /** Returns the certificate that identifies this member to its peers. */
     X509Certificate certificate() {
         try {
             return (X509Certificate) store.getCertificate(ALIAS);

@@ -22,17 +22,17 @@ import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
-/** How one voter asks its peers, over connections that stay open. Who is asked tries once; asking again is the caller's. */
+/** Sends a voter's requests to its peers over persistent connections. Retries are left to the caller. */
 final class MemberLines implements AutoCloseable {
 
-    /** The longest that anybody may wait. */
+    /** Upper bound on any request timeout. */
     private static final Duration MOST = Duration.ofMinutes(2);
 
     private final RaftClient client;
     private final Supplier<Membership> membership;
     private final AtomicLong calls = new AtomicLong();
 
-    /** @param membership as it is at each question */
+    /** @param membership read for each request */
     MemberLines(Supplier<Membership> membership, RaftProperties properties, Parameters tls) {
         this.membership = membership;
         RaftProperties patient = new RaftProperties(properties);
@@ -45,17 +45,17 @@ final class MemberLines implements AutoCloseable {
                 .build();
     }
 
-    /** These can be asked, too, although the list of nodes may name them no more. */
+    /** Makes these peers reachable even if they are no longer in the node list. */
     void met(Collection<RaftPeer> peers) {
         client.getClientRpc().addRaftPeers(peers);
     }
 
-    /** Asks the state machine of a peer, whatever its role. */
+    /** Queries a peer's state machine, whatever its role. */
     ByteString ask(RaftGroupId group, RaftPeerId peer, ByteString question, Duration patience) throws IOException {
         return ask(group, peer, question, patience, RaftClientRequest.staleReadRequestType(0));
     }
 
-    /** The same, once the peer has applied all that its group has committed by now; that takes a majority. */
+    /** Queries a peer once it has applied everything committed so far; requires a majority. */
     ByteString askCaughtUp(RaftGroupId group, RaftPeerId peer, ByteString question, Duration patience)
             throws IOException {
         return ask(group, peer, question, patience, RaftClientRequest.readRequestType());
@@ -76,7 +76,7 @@ final class MemberLines implements AutoCloseable {
         return reply.getMessage().getContent();
     }
 
-    /** Asks a leader to hand its group over. */
+    /** Requests a leadership transfer from the current leader. */
     void transfer(RaftGroupId group, RaftPeerId from, RaftPeerId to, Duration patience) throws IOException {
         send(new TransferLeadershipRequest(
                 client.getId(), from, group, calls.incrementAndGet(), to, patience.toMillis()));
@@ -84,11 +84,11 @@ final class MemberLines implements AutoCloseable {
 
     private RaftClientReply send(RaftClientRequest request) throws IOException {
         RaftClientReply reply;
-        client.getClientRpc().addRaftPeers(membership.get().peers()); // those it knows, it keeps
+        client.getClientRpc().addRaftPeers(membership.get().peers()); // known peers are retained
         try {
             reply = client.getClientRpc().sendRequest(request);
         } catch (TimeoutIOException e) {
-            throw e; // others wait on the same connection
+            throw e; // keep the connection, which other requests share
         } catch (IOException e) {
             client.getClientRpc().handleException(request.getServerId(), e, true);
             throw e;

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The list of nodes through one member. It reads every entry before its store takes it: so after a crash Raft hands it the
- * same entry again, and an order that was followed has another number than the list, so that it is not followed twice.
+ * One member's view of the cluster membership. It sees every entry before the store does, so Raft redelivers the entry
+ * after a crash. A change that was already applied has an older list version and is skipped.
  */
 final class MemberRoster implements Roster {
 
@@ -38,7 +38,7 @@ final class MemberRoster implements Roster {
     private final NodeList nodes;
     private final VoterSlot slot;
     private final SharedKeys keys;
-    /** As the log said last; told and asked on the thread that applies it. */
+    /** Voters of the last configuration in the log; accessed only by the apply thread. */
     private final Set<String> voted = new HashSet<>();
 
     MemberRoster(NodeList nodes, VoterSlot slot, SharedKeys keys) {
@@ -64,7 +64,7 @@ final class MemberRoster implements Roster {
                 .toList();
     }
 
-    /** So is a log-only node, as long as it has an engine. */
+    /** Also true for a log-only node, which acts as a standby while it has an engine. */
     boolean isStandby(String id) {
         return nodes.now().role(id) != NodeRole.ENGINE;
     }
@@ -98,7 +98,7 @@ final class MemberRoster implements Roster {
         }
     }
 
-    /** Nodes that have yet to come, with an old or a new key, are not counted on. */
+    /** Checks that the new list has a responsive majority, not counting nodes that have yet to join or rejoin. */
     private Optional<Objection> lacking(ClusterFile list, ClusterFile next) {
         List<String> silent = next.places().stream()
                 .filter(place -> !list.places().contains(place) || !answers(place.id()))
@@ -158,8 +158,8 @@ final class MemberRoster implements Roster {
     }
 
     /**
-     * A leader in other hands could have strangers vote, or shut others out, without any order, and decide alone then. Who
-     * is removed votes until the others have agreed on it.
+     * Verifies a Raft configuration against the node list. Otherwise a compromised leader could add or drop voters
+     * without approval and then decide alone. A removed node keeps voting until its removal is committed.
      */
     void voting(RaftConfigurationProto voters) {
         ClusterFile list = nodes.now();
@@ -242,7 +242,9 @@ final class MemberRoster implements Roster {
         }
     }
 
-    /** Without it this member keeps the log, and its engine says which entry it cannot read. */
+    /**
+     * Installs the new group key. On failure the member keeps replicating, and its engine reports unreadable entries.
+     */
     private void adopt(GroupKeys.Offer offer) {
         try {
             keys.adopt(slot.id(), offer);
@@ -251,7 +253,7 @@ final class MemberRoster implements Roster {
         }
     }
 
-    /** Empty on every node alike if one of its keys could not be read, before anybody follows the order. */
+    /** Parses the new group key. If any wrapped key is malformed, the result is empty on every node. */
     private static Optional<GroupKeys.Offer> offer(Map<String, Object> told) {
         if (!(told.get(GENERATION) instanceof String name)
                 || !name.matches("[0-9a-f]{16}")

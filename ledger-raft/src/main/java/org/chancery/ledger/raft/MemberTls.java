@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Mutual TLS 1.3 (RFC 8446) between the members of a group, on loopback too, where any account of the machine could
- * connect. Each shows the self-signed certificate of its member key, and takes a peer whose certificate is one of the
- * group's, byte for byte; names and dates in it say nothing.
+ * Configures mutual TLS 1.3 (RFC 8446) between members, even on loopback, where any local user could connect. Each
+ * member presents its self-signed certificate and accepts only exact matches with the group's certificates; names and
+ * dates are ignored.
  */
 final class MemberTls {
 
@@ -31,7 +31,7 @@ final class MemberTls {
 
     private MemberTls() {}
 
-    /** @param group the certificates of all members at that moment, the same object until they change */
+    /** @param group supplies the current member certificates; the same instance until they change */
     static Parameters parameters(MemberKey own, Supplier<Set<X509Certificate>> group) {
         Parameters parameters = new Parameters();
         GrpcConfigKeys.TLS.setConf(
@@ -49,7 +49,7 @@ final class MemberTls {
         return parameters;
     }
 
-    /** Trusts the members of the group and nobody else; being the extended kind, it is asked no host names. */
+    /** Trusts only group members. Extending the extended trust manager skips host name checks. */
     private static final class Members extends X509ExtendedTrustManager {
 
         private final Supplier<Set<X509Certificate>> group;
@@ -66,7 +66,7 @@ final class MemberTls {
             }
         }
 
-        /** One that tries again and again is told of once in a while. */
+        /** Logs a rejected peer, with rate limiting. */
         private void refused(X509Certificate[] chain) {
             long now = System.nanoTime();
             long last = toldAt.get();

@@ -18,11 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks at each message whether its sender is still a member: a connection outlives the list of nodes under which it was
- * made.
+ * Checks on every message that the sender is still a member, since connections outlive membership changes.
  *
- * <p>Of what Raft lets administrators do, members ask each other for the lead only. Who votes each leader settles within its
- * own process, by the list of nodes; over the wire one member alone could otherwise have any other one delete its log.
+ * <p>It also blocks all Raft admin calls except leadership transfer. Each leader changes its configuration locally,
+ * from the node list; with remote admin calls, one member could make another delete its log.
  */
 final class MembersOnly implements ServerInterceptor {
 
@@ -30,7 +29,7 @@ final class MembersOnly implements ServerInterceptor {
 
     private final Supplier<Set<X509Certificate>> group;
 
-    /** @param group the certificates of all members, the same object until they change */
+    /** @param group supplies the member certificates; the same instance until they change */
     MembersOnly(Supplier<Set<X509Certificate>> group) {
         this.group = group;
     }
@@ -65,7 +64,7 @@ final class MembersOnly implements ServerInterceptor {
                 }
             }
 
-            /** Or a call of one message would be taken for one of none. */
+            /** Suppressed after a rejection, or a unary call would appear to have no message. */
             @Override
             public void onHalfClose() {
                 if (!refused) {

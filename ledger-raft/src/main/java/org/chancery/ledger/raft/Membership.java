@@ -10,16 +10,16 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * Who votes, and where each voter listens.
+ * The voters and their addresses.
  *
- * @param origin the log's name; it names the Raft groups too
+ * @param origin the log's name, from which the Raft group ids are derived
  * @param peers the voters
  */
 record Membership(String origin, List<RaftPeer> peers) {
 
     private static final int ALIKE = 1;
 
-    /** Of a cluster: whoever leads goes on leading. */
+    /** Creates a cluster's membership. Priorities are equal, so Raft does not move leadership. */
     static Membership of(ClusterFile file) {
         return new Membership(
                 file.origin(),
@@ -28,7 +28,7 @@ record Membership(String origin, List<RaftPeer> peers) {
                         .toList());
     }
 
-    /** @param priority whoever has the highest of those that could lead, leads */
+    /** @param priority the eligible peer with the highest priority leads */
     static RaftPeer peer(String id, String address, int priority) {
         return RaftPeer.newBuilder()
                 .setId(id)
@@ -37,7 +37,7 @@ record Membership(String origin, List<RaftPeer> peers) {
                 .build();
     }
 
-    /** Where it listens. */
+    /** Returns a voter's listen address. */
     InetSocketAddress address(String id) {
         String address = self(id).getAddress();
         int colon = address.lastIndexOf(':');
@@ -45,7 +45,7 @@ record Membership(String origin, List<RaftPeer> peers) {
                 address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
     }
 
-    /** Whether this one stands for election at once when it starts, and the others wait for it. */
+    /** Returns whether this voter starts an election immediately at startup while the others wait. */
     boolean isFirst(String id) {
         return !peers.isEmpty() && peers.getFirst().getId().equals(RaftPeerId.valueOf(id));
     }
@@ -58,22 +58,22 @@ record Membership(String origin, List<RaftPeer> peers) {
         return groupId("persons");
     }
 
-    /** Of a ledger beside the main one. */
+    /** Returns the group id of a side ledger. */
     RaftGroupId sideGroup(String name) {
         return groupId("side/" + name);
     }
 
-    /** Whether it is the group of a ledger beside the main one. */
+    /** Returns whether the group belongs to a side ledger. */
     boolean isSide(RaftGroupId group) {
         return !group.equals(ledgerGroup()) && !group.equals(personsGroup());
     }
 
-    /** Its name as a log: that of the main one, with another last part. */
+    /** Returns a side ledger's origin: the main origin with its last segment replaced. */
     String sideOrigin(String name) {
         return origin.substring(0, origin.lastIndexOf('/') + 1) + name;
     }
 
-    /** These voters; one that has gone since is named, and answers nowhere. */
+    /** Returns the peers with these ids; a removed one gets an unreachable address. */
     List<RaftPeer> peers(List<String> ids) {
         return ids.stream()
                 .map(id -> peers.stream()
@@ -83,7 +83,9 @@ record Membership(String origin, List<RaftPeer> peers) {
                 .toList();
     }
 
-    /** A member that starts empty in a group that is not must not vote before the leader has told it of the group. */
+    /**
+     * Returns the initial group. A newcomer gets no peers, so it cannot vote until the leader sends the configuration.
+     */
     RaftGroup group(RaftGroupId id, boolean asNewcomer) {
         return asNewcomer ? RaftGroup.valueOf(id) : RaftGroup.valueOf(id, peers);
     }

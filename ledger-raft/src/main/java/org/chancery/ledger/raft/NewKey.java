@@ -15,15 +15,15 @@ import org.chancery.ledger.verify.SignatureAlgorithm;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * The key that a line under a log's checkpoints is to get, made and named on the disk.
+ * A new log signing key that has been created and recorded on disk as pending.
  *
- * @param next its place, and the key of before
- * @param before how the log signs as long as the old key does
- * @param after how it signs under the new one
+ * @param next its location and the previous key
+ * @param before the configuration that signs with the old key
+ * @param after the configuration that signs with the new key
  */
 record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig before, QuorumConfig after) {
 
-    /** @throws LedgerException.Unavailable if this line has no such key to change; nothing was changed */
+    /** @throws LedgerException.Unavailable if the slot has no such key to rotate; nothing was changed */
     static NewKey of(QuorumConfig config, LogKeys.Line line, LogKeys.Reason reason, VoterFolder voter) {
         return switch (line) {
             case LogKeys.Line.Main main -> main(config, reason, voter);
@@ -40,7 +40,7 @@ record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig 
         };
     }
 
-    /** Since when the old key was stolen, if that is why it ends. */
+    /** Returns the compromise time, if that is the reason for the rotation. */
     static Optional<Instant> theft(LogKeys.Reason reason) {
         return reason instanceof LogKeys.Reason.Compromised(Instant since) ? Optional.of(since) : Optional.empty();
     }
@@ -106,7 +106,7 @@ record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig 
         return new NewKey(files, next, key, old, config.signingWith(under));
     }
 
-    /** A key that was made for anything but this theft lay beside the stolen one, and in its backups: the thief has it. */
+    /** After a compromise, reuses only a pending key created for it: any other was stored with the stolen key. */
     private static KeyFiles.Next nextFile(KeyFiles files, LogKeys.Reason reason, VoterFolder voter) {
         Optional<Instant> theft = theft(reason);
         return underWay(
@@ -115,7 +115,7 @@ record NewKey(KeyFiles files, KeyFiles.Next next, VerifierKey key, QuorumConfig 
                 .orElseGet(() -> files.begin(voter, new KeyFiles.Next(files.fresh(), files.present(), theft)));
     }
 
-    /** What goes on. What was to lead elsewhere is given up, unless that key signs already. */
+    /** Finds a matching rotation to resume. A different one is abandoned, unless its key is already active. */
     private static Optional<KeyFiles.Next> underWay(KeyFiles files, Predicate<KeyFiles.Next> fits) {
         Optional<KeyFiles.Next> next = files.next();
         Optional<KeyFiles.Next> elsewhere = next.filter(fits.negate());

@@ -18,15 +18,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node before its cluster knows it, or knows it by its new key: see {@link org.chancery.ledger.Cluster#join}. The new key
- * lies beside the old one, and takes its place once members answer to it. Until then everything can be done again.
+ * Joins a node to a cluster, or rejoins it with a new key; see {@link org.chancery.ledger.Cluster#join}. The new key is
+ * stored next to the old one and replaces it once the members accept it. Until then, every step can be repeated.
  */
 public final class NewMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(NewMember.class);
     private static final String NEW_KEY = "next.p12";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-    /** So many times in a row, a second apart: longer than an erasure needs to reach the accounts on all nodes. */
+    /** Consecutive polls, one second apart: longer than an erasure needs to reach the accounts on all nodes. */
     private static final int DISAGREEMENTS = 120;
 
     private static final long AGAIN_NANOS = Duration.ofSeconds(1).toNanos();
@@ -36,7 +36,10 @@ public final class NewMember {
     private final Place place;
     private final VoterFolder folder;
     private final MemberKey key;
-    /** Whether it was a node before: then accounts, policies and the log's keys are its own; its other keys and the list are new. */
+    /**
+     * Whether this is an existing node. It keeps its accounts, policies and log keys; other keys and the list are
+     * replaced.
+     */
     private final boolean renewal;
 
     private NewMember(Path data, ClusterFile list, String id, String host, int port, boolean renewal) {
@@ -49,7 +52,7 @@ public final class NewMember {
         this.place = new Place(id, host, port, key.certificate());
     }
 
-    /** One that was broken off is gone on with; a key that the node's own list names already was only not cleared away. */
+    /** Reuses the key of an interrupted attempt. A key already in the node's list is a leftover and is replaced. */
     private static MemberKey key(ClusterFile list, String id, Path file, boolean renewal) {
         MemberKey key = MemberKey.in(file, id);
         boolean done = renewal
@@ -59,7 +62,7 @@ public final class NewMember {
         return done ? MemberKey.replace(file, id) : key;
     }
 
-    /** A new node: it gets the next name that nobody had. */
+    /** Prepares a new node under the next unused name. */
     public static NewMember newcomer(Path data, Path clusterFile, String host, int port) {
         String text = VoterFolder.read(clusterFile)
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
@@ -75,7 +78,7 @@ public final class NewMember {
         return new NewMember(data, list, begun(data).orElse("voter-" + (last + 1)), host, port, false);
     }
 
-    /** One that was broken off is gone on with under its name. */
+    /** Returns the node name of an interrupted join, so that it can resume. */
     private static Optional<String> begun(Path data) {
         if (!Files.isDirectory(data)) {
             return Optional.empty();
@@ -95,7 +98,7 @@ public final class NewMember {
         }
     }
 
-    /** A node of the cluster, which does not run, that is to be known by another key. */
+    /** Prepares a new key for a stopped cluster node. */
     public static NewMember again(Path data) {
         ClusterFile list = ClusterFile.read(data)
                 .orElseThrow(() -> new LedgerException.Unavailable(
@@ -108,7 +111,7 @@ public final class NewMember {
         return new NewMember(data, list, old.id(), old.host(), old.port(), true);
     }
 
-    /** The line to order. */
+    /** Returns the membership change line to approve. */
     public String change() {
         return renewal ? NodeChanges.renewing(place) : NodeChanges.adding(place);
     }
@@ -118,10 +121,10 @@ public final class NewMember {
     }
 
     /**
-     * Asks the members until they let this node in, and completes its folder.
+     * Polls the members until they admit this node, then completes its directory.
      *
-     * @return false if they did not in that time
-     * @throws LedgerException.Unavailable if no two of them say alike whom to believe, and that lasts
+     * @return false on timeout
+     * @throws LedgerException.Unavailable if, persistently, no two members agree on the critical files
      */
     public boolean await(Duration atMost) {
         long end = System.nanoTime() + atMost.toNanos();
@@ -161,7 +164,7 @@ public final class NewMember {
                         peer.getId().toString(),
                         Admission.read(place.id(), key.unwrap(sealed, Admission.info(place.id()))));
             } catch (IOException | LedgerException.Unreadable notYet) {
-                continue; // it is away, or knows nothing of the order, or answers what is no answer
+                continue; // unreachable, has not applied the change yet, or sent an invalid response
             }
         }
         String listed = ClusterFile.in(data).getFileName().toString();
@@ -190,7 +193,7 @@ public final class NewMember {
                 null);
     }
 
-    /** The list makes the folder a node's, and the new key goes only then: broken off before, all can be done again. */
+    /** Writes the files, with the node list last as the commit point. The staged key is deleted only after that. */
     private void complete(Map<String, byte[]> files, Admissions given) throws IOException {
         String last = ClusterFile.in(data).getFileName().toString();
         requireAccounts(files);

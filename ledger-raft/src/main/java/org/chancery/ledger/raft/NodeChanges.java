@@ -14,10 +14,10 @@ import org.chancery.ledger.Roster.Objection;
 import org.chancery.ledger.raft.ClusterFile.Gone;
 import org.chancery.ledger.raft.ClusterFile.Place;
 
-/** What an order makes of a list of nodes. Depends on these two alone, so all members come to the same. */
+/** Applies a membership change to a node list. A pure function, so all members get the same result. */
 final class NodeChanges {
 
-    /** With one node left there would be nobody to hold its word against. */
+    /** A single node would have no peer to check it. */
     private static final int FEWEST = 2;
 
     private static final String ADD = "add ";
@@ -27,7 +27,7 @@ final class NodeChanges {
 
     private NodeChanges() {}
 
-    /** The order cannot be followed. */
+    /** The change cannot be applied. */
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -51,12 +51,12 @@ final class NodeChanges {
         return RENEW + place.line();
     }
 
-    /** The list after the order. */
+    /** Returns the list after the change. */
     static ClusterFile of(ClusterFile list, NodeOrder order) throws Refused {
         if (order.list() != list.number()) {
             throw new Refused("stale", Map.of());
         }
-        if (order.upgrade().isPresent()) { // the engines follow it
+        if (order.upgrade().isPresent()) { // applied by the engines
             return next(list, list.places(), list.gone(), list.roles());
         }
         Matcher role = ROLE.matcher(order.text());
@@ -64,7 +64,7 @@ final class NodeChanges {
         return workable(wanted.isPresent() ? withRole(list, role.group(1), wanted.get()) : withNodes(list, order));
     }
 
-    /** The next order takes two consoles, and so two databases. */
+    /** Requires an engine node and two databases, since approving the next change needs two consoles. */
     private static ClusterFile workable(ClusterFile next) throws Refused {
         if (next.places().size() - next.having(NodeRole.LOG_ONLY).size() < FEWEST) {
             throw new Refused("too-few-databases", Map.of("fewest", String.valueOf(FEWEST)));
@@ -121,7 +121,7 @@ final class NodeChanges {
         return new ClusterFile(list.origin(), list.number() + 1, places, gone, roles);
     }
 
-    /** Whether somebody who could read what the group seals is to read nothing new. */
+    /** Returns whether the change revokes a member key, which must not decrypt any new data. */
     static boolean shutsOut(NodeOrder order) {
         return change(order, REMOVE).isPresent() || change(order, RENEW).isPresent();
     }
@@ -144,7 +144,7 @@ final class NodeChanges {
         return place;
     }
 
-    /** Peers keep to the address that they know; a node moves by being replaced. */
+    /** Requires an unchanged address, since peers cache it. To move a node, replace it. */
     private static Place renewed(ClusterFile list, String line) throws Refused {
         Place place = place(line);
         Place old = list.place(place.id()).orElseThrow(() -> new Refused("unknown", Map.of("node", place.id())));
@@ -157,7 +157,7 @@ final class NodeChanges {
         return place;
     }
 
-    /** Whether the key is a member's, or was one's. */
+    /** Returns whether the certificate belongs to a current or removed member. */
     private static boolean isKnown(ClusterFile list, Place place) {
         return Stream.concat(
                         list.places().stream().map(Place::certificate),

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * The cluster's nodes as this one knows them now, and whom it lets in: those, and whoever was removed as long as it still
- * votes, so that a change can be agreed on.
+ * This node's current node list and the certificates it accepts. A removed node stays trusted while it still votes, so
+ * that its removal can be committed.
  */
 final class NodeList {
 
@@ -31,18 +31,18 @@ final class NodeList {
         return membership;
     }
 
-    /** The same object until it changes. */
+    /** Returns the trusted certificates; the same instance until they change. */
     Set<X509Certificate> members() {
         return members;
     }
 
-    /** From now on these are the nodes, also after a crash. */
+    /** Persists and activates a new list. */
     synchronized void change(ClusterFile next) {
         next.write(data);
         take(next);
     }
 
-    /** Who votes at present, as Raft says. */
+    /** Sets the current voters, as reported by Raft. */
     synchronized void voting(Set<String> ids) {
         if (!ids.equals(voting)) {
             voting = Set.copyOf(ids);
@@ -55,8 +55,8 @@ final class NodeList {
     }
 
     /**
-     * A new node that does not vote yet knows of no votes, and gets what it needs from who leads: that may be the one that
-     * it replaces. No other node needs to guess.
+     * A joining node does not know the voters yet and catches up from the leader, which may be the node it replaces. It
+     * therefore trusts that node until it votes itself.
      */
     private boolean replacedByThis(ClusterFile next, ClusterFile.Gone one) {
         return one.successor()

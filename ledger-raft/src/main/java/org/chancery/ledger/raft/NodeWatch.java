@@ -5,10 +5,10 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 
-/** Is told by the ledger's state machine, in the order of the log, what may be about the cluster's nodes and their keys. */
+/** Receives from the ledger's state machine, in log order, the events that may affect cluster nodes and keys. */
 interface NodeWatch {
 
-    /** Of voters that all run in one process: nobody orders others. */
+    /** A no-op observer, for groups without membership changes of their own. */
     NodeWatch NONE = new NodeWatch() {
         @Override
         public void begin(LogStore store) {}
@@ -20,16 +20,16 @@ interface NodeWatch {
         public void voting(RaftConfigurationProto voters) {}
     };
 
-    /** The voter is about to start on this store; nothing is signed yet. */
+    /** Called before the voter starts on this store and before anything is signed. */
     void begin(LogStore store);
 
-    /** The public part of an entry, before the store takes it at this index; perhaps again after a crash. */
+    /** Called before the store appends an entry at this index; may be repeated after a crash. */
     void read(long index, UUID id, byte[] publicPart);
 
     /**
-     * By whom the group votes from here on.
+     * Called when the set of voters changes.
      *
-     * @throws LedgerException.Unavailable if nobody ordered that: this voter must not go on
+     * @throws LedgerException.Unavailable if the change was not authorised; this voter must stop
      */
     void voting(RaftConfigurationProto voters);
 }

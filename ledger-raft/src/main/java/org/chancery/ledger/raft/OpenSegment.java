@@ -19,23 +19,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segment of a Raft log that was being written when the voter ended, made fit to be read by Ratis.
+ * Repairs the Raft log segment that was being written when the voter stopped, so that Ratis can read it.
  *
- * <p>Ratis writes a batch of entries at once into space that it has filled with zeros, and acknowledges none before the
- * fsync that follows. A crash or a loss of power in between leaves any of the batch's sectors out; Ratis 3.3.0 takes
- * only an entry that goes on behind the end of the file as such a torn one. Here what follows the last sound entry is
- * torn, and cut, if no sound entry comes after it and a whole sector of it was never written. All else is damage: it
- * may have been acknowledged, so it is left alone and refused.
+ * <p>Ratis writes a batch of entries into zero-filled space and acknowledges none before the next fsync. A crash in
+ * between can leave any sector of the batch unwritten, but Ratis 3.3.0 treats an entry as torn only if it extends past
+ * the end of the file. This class also truncates the data after the last valid entry if no valid entry follows and a
+ * whole sector of it is unwritten. Anything else may have been acknowledged, so it is left untouched and reported as
+ * damage.
  *
- * <p>A segment is {@code RaftLog1}, then frames: length of the entry (protobuf's variable-length number), entry, CRC-32C
- * of both (4 bytes, big-endian); then zeros.
+ * <p>A segment is {@code RaftLog1}, then frames, then zeros. A frame is the entry length (protobuf varint), the entry
+ * and the CRC-32C of both (4 bytes, big-endian).
  */
 final class OpenSegment {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenSegment.class);
     private static final String OPEN = "log_inprogress_";
     private static final byte[] HEAD = "RaftLog1".getBytes(StandardCharsets.US_ASCII);
-    /** What a disk writes entirely or not at all. */
+    /** The unit that a disk writes atomically. */
     private static final int SECTOR = 512;
 
     private static final int CHECKSUM = Integer.BYTES;
@@ -43,10 +43,10 @@ final class OpenSegment {
     private static final byte TERM = 0x08;
 
     private final byte[] bytes;
-    /** Behind the last byte that is not zero. */
+    /** Offset just past the last non-zero byte. */
     private final int written;
 
-    /** Where a frame stands by what its first bytes say; its end may lie behind the end of the file. */
+    /** A frame's extent according to its length prefix; the end may be past the end of the file. */
     private record Frame(int start, int body, long end) {}
 
     private OpenSegment(byte[] bytes) {
@@ -59,11 +59,11 @@ final class OpenSegment {
     }
 
     /**
-     * Cuts off a torn end. Call it while nobody has the log open.
+     * Truncates a torn tail. The log must not be open.
      *
-     * @param current folder {@code <group>/current} of Raft's storage, whether it exists or not
-     * @throws LedgerException.DamagedStore if what follows the last sound entry may have been acknowledged; nothing was
-     *     changed
+     * @param current Raft's {@code <group>/current} directory, which need not exist
+     * @throws LedgerException.DamagedStore if the data after the last valid entry may have been acknowledged; nothing
+     *     was changed
      */
     static void cutTorn(Path current) {
         try {
@@ -93,7 +93,7 @@ final class OpenSegment {
     private static void cut(Path file) throws IOException {
         OpenSegment segment = new OpenSegment(Files.readAllBytes(file));
         if (segment.written < HEAD.length || !Arrays.equals(segment.bytes, 0, HEAD.length, HEAD, 0, HEAD.length)) {
-            return; // it holds no entry, or Ratis refuses it
+            return; // it holds no entry, or Ratis will reject it
         }
         int sound = segment.soundEnd();
         if (sound >= segment.written) {
@@ -116,7 +116,7 @@ final class OpenSegment {
                 sound);
     }
 
-    /** Where the frames end that are sound one after the other from the start. */
+    /** Returns the end of the initial run of valid frames. */
     private int soundEnd() {
         int at = HEAD.length;
         for (Optional<Frame> frame = frame(at); frame.filter(this::sound).isPresent(); frame = frame(at)) {
@@ -129,7 +129,7 @@ final class OpenSegment {
         if (soundAfter(from) || onlyLengthWrong(from)) {
             return false;
         }
-        // Where not even its length was written, the sectors that would hold this must tell.
+        // If even the length is missing, check the sectors that would hold it.
         long end = frame(from).map(Frame::end).orElse((long) sectorEnd(from + Integer.BYTES));
         return end > bytes.length || lacksSector(from, (int) end);
     }
@@ -156,7 +156,7 @@ final class OpenSegment {
         return true;
     }
 
-    /** Whether a sound frame begins anywhere behind this place: then what stands here is not the end. */
+    /** Returns whether a valid frame starts after this offset, in which case this is not the tail. */
     private boolean soundAfter(int from) {
         for (int at = from + 1; at < written; at++) {
             if (frame(at)
@@ -168,7 +168,7 @@ final class OpenSegment {
         return false;
     }
 
-    /** Whether a frame up to the end is whole but for its length, which would make it look as if it went on. */
+    /** Returns whether the last frame is intact except for its length, which would make it look torn. */
     private boolean onlyLengthWrong(int from) {
         // The checksum may end in zeros.
         for (int end = written; end <= Math.min(written + CHECKSUM - 1, bytes.length); end++) {
@@ -196,7 +196,7 @@ final class OpenSegment {
         return (int) checksum.getValue();
     }
 
-    /** What the length at this place makes of it; empty if there is no length that an entry can have. */
+    /** Parses the length prefix at this offset; empty if it is not a plausible entry length. */
     private Optional<Frame> frame(int at) {
         long length = 0;
         for (int i = 0; i <= Integer.BYTES && at + i < bytes.length; i++) {

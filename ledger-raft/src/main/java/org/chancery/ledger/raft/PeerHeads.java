@@ -14,13 +14,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 
-/** How far the voters of other processes are: each is asked once a second, on a thread of its own. */
+/** Polls the tree head of each remote voter once a second, on one thread per peer. */
 final class PeerHeads implements AutoCloseable {
 
     private static final long PACE_MILLIS = 1_000;
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** After so long without an answer a peer counts as unreachable. */
+    /** Time without a response after which a peer counts as unreachable. */
     private static final Duration SILENT = Duration.ofSeconds(4);
 
     private final Map<String, Answered> known = new ConcurrentHashMap<>();
@@ -31,14 +31,14 @@ final class PeerHeads implements AutoCloseable {
 
     private record Answered(Head head, int form, long at) {}
 
-    /** @param group of the ledger that they are asked about */
+    /** @param group the Raft group of the ledger to poll */
     PeerHeads(Voter voter, RaftGroupId group) {
         this.group = group;
         this.voter = voter;
         watchAll();
     }
 
-    /** Nodes come while others run. */
+    /** Starts any missing pollers, since nodes can join at runtime. */
     private synchronized void watchAll() {
         for (RaftPeer peer : voter.membership().others(voter.id())) {
             if (!closed) {
@@ -63,7 +63,7 @@ final class PeerHeads implements AutoCloseable {
                 ByteString answer = voter.lines().ask(group, peer.getId(), LeafCopy.noLeaves(), PATIENCE);
                 known.put(peer.getId().toString(), new Answered(head(answer), form(peer), System.nanoTime()));
             } catch (IOException | RuntimeException away) {
-                // told by its silence
+                // detected by the age of its last response
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(PACE_MILLIS);
@@ -74,10 +74,10 @@ final class PeerHeads implements AutoCloseable {
         }
     }
 
-    /** Up to which form its engine reads records; 0 if that does not act, or does not know the question yet. */
+    /** Fetches the newest record format the peer reads; 0 if its engine is inactive or lacks this request. */
     private int form(RaftPeer peer) {
         if (voter.membership().isSide(group)) {
-            return 0; // a node has one version, which is asked for with the main ledger
+            return 0; // a node has one version, which the main ledger's poller fetches
         }
         try {
             return voter.lines()
@@ -88,7 +88,7 @@ final class PeerHeads implements AutoCloseable {
         }
     }
 
-    /** Whether all whose engines act read records of this form. */
+    /** Returns whether all responsive peers with an active engine can read this format. */
     boolean allRead(int form) {
         return known.entrySet().stream()
                 .filter(peer -> answers(peer.getKey()))
@@ -117,7 +117,7 @@ final class PeerHeads implements AutoCloseable {
         return new Head(size, new Hash(root));
     }
 
-    /** The newest that it told. */
+    /** Returns the latest head that the peer reported. */
     Optional<Head> of(String peer) {
         return Optional.ofNullable(known.get(peer)).map(Answered::head);
     }

@@ -13,29 +13,29 @@ import java.util.TreeMap;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * A committed change of the person keys.
+ * A committed change to the subject keys.
  *
- * <p>Bytes: version (1), kind (1), then what the kind needs; see each.
+ * <p>Format: version (1), type (1), then the type-specific payload.
  */
 sealed interface PersonKeyChange {
 
     byte VERSION = 1;
 
     /**
-     * Gives each person this key unless the person has or had one. Bytes: number of persons (2), then for each the
-     * person (UTF), length (1), key.
+     * Assigns keys to subjects that never had one. Payload: count (2), then for each the subject (UTF), key length (1)
+     * and key.
      */
     record Create(SortedMap<String, byte[]> keys) implements PersonKeyChange {}
 
-    /** Forgets a person's key for ever. Bytes: person (UTF), padding. */
+    /** Erases a subject's key permanently. Payload: subject (UTF), padding. */
     record Erase(String person) implements PersonKeyChange {
         /** Makes the entry too long to share a segment with a {@link Roll}. */
         static final int PADDING = 1_024;
     }
 
     /**
-     * Changes nothing. It is as long as a segment of the Raft log, so it cannot join what is in the open one: every
-     * member closes that and begins another, and what went before can be purged. Bytes: padding.
+     * A no-op as large as a Raft log segment. It forces every member to close its open segment, so that earlier entries
+     * can be purged. Payload: padding.
      */
     record Roll() implements PersonKeyChange {
         static final int PADDING = RaftSettings.SEGMENT_BYTES - 512;
@@ -71,7 +71,7 @@ sealed interface PersonKeyChange {
         return ByteString.copyFrom(bytes.toByteArray());
     }
 
-    /** Not of zeros, which would make a rotten entry look like one that was not written ({@link OpenSegment}). */
+    /** Pads with non-zero bytes, since zeros would make a corrupt entry look unwritten ({@link OpenSegment}). */
     private static byte[] padding(int length) {
         byte[] padding = new byte[length];
         Arrays.fill(padding, (byte) '.');

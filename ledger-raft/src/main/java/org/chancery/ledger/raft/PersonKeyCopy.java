@@ -7,12 +7,11 @@ import java.util.Arrays;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * How a voter that fell behind takes over the leader's table of person keys, part by part: a table may be longer than
- * a message.
+ * Copies the leader's subject key table to a lagging voter in chunks, since it may exceed the message size.
  *
- * <p>Request: Raft index that the asked-for table includes, or -1 for the newest (8 bytes), and the offset in it (8).
- * Answer: Raft index that the table includes (8), its whole length (8), and its bytes from the offset, or from the
- * beginning if it is not the table that was asked for.
+ * <p>Request: Raft index of the wanted snapshot, or -1 for the latest (8 bytes), and an offset (8). Response: the
+ * snapshot's Raft index (8), its total length (8), and its bytes from the offset, or from the start if it is a
+ * different snapshot.
  */
 final class PersonKeyCopy {
 
@@ -25,7 +24,7 @@ final class PersonKeyCopy {
     private byte[] handedOut = NONE;
     private long handedOutIndex = NEWEST;
 
-    /** The asked peer's side. */
+    /** Creates the serving side. */
     PersonKeyCopy(PersonKeyTable table) {
         this.table = table;
     }
@@ -48,14 +47,14 @@ final class PersonKeyCopy {
                 .flip());
     }
 
-    /** A key was erased: it must not live on in a copy. Who is in the middle of copying begins again. */
+    /** Zeroes the cached snapshot, so that an erased key does not survive in it. Transfers in progress restart. */
     synchronized void forget() {
         Arrays.fill(handedOut, (byte) 0);
         handedOut = NONE;
         handedOutIndex = NEWEST;
     }
 
-    /** The copying voter's side. */
+    /** Fetches the whole table from the leader. */
     static PersonKeyTable from(LeafCopy.Source source, ByteString leader) throws IOException {
         ByteArrayOutputStream parts = new ByteArrayOutputStream();
         long index = NEWEST;

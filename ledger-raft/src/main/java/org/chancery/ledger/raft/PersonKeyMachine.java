@@ -25,14 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys of persons on one voter: a small table in memory, a file of it as snapshot, and the Raft log since.
+ * One voter's subject keys: an in-memory table, its snapshot file and the Raft log since the snapshot.
  *
- * <p><b>Forgetting.</b> A key is in at most three places: the table, the file, and Raft log entries before the erasure.
- * Applying an erasure drops it from the table. The {@link PersonKeyChange.Roll} that follows closes the log segment
- * that the key may be in and makes this member, on its own, rewrite the file and purge the closed segments. A member
- * that was away does the same when it applies the roll, or when it takes the leader's table in place of purged
- * entries. A new term closes the segment as well, so what a crash between erasure and roll left is purged by the next
- * election.
+ * <p><b>Erasure.</b> A key exists in at most three places: the table, the file and earlier Raft log entries. Applying
+ * an erasure removes it from the table. The following {@link PersonKeyChange.Roll} closes the segment that may contain
+ * it, and makes this member rewrite the file and purge closed segments. An offline member does the same when it applies
+ * the roll or copies the leader's table. A new term also closes the segment, so the next election cleans up after a
+ * crash between erasure and roll.
  */
 final class PersonKeyMachine extends DurableMachine {
 
@@ -44,7 +43,7 @@ final class PersonKeyMachine extends DurableMachine {
     private final PersonKeyCopy copies;
     private final LeafCopy.Source peers;
     private volatile boolean copying;
-    /** The file could not be rewritten; the next change tries again. */
+    /** Set if the file could not be rewritten; the next change retries. */
     private volatile boolean owed;
 
     private volatile Path log = Path.of("");
@@ -57,7 +56,7 @@ final class PersonKeyMachine extends DurableMachine {
         startAfter(table.applied());
     }
 
-    /** How far Raft's log was applied to the file. */
+    /** Returns the last Raft entry included in the snapshot file. */
     static TermIndex applied(VoterFolder folder) {
         return read(folder.personKeys()).applied();
     }
@@ -77,7 +76,7 @@ final class PersonKeyMachine extends DurableMachine {
         }
     }
 
-    /** Whether this voter knows that its group has committed something. */
+    /** Returns whether this voter knows that its group has committed anything. */
     static boolean hasBegun(VoterFolder folder) {
         return Files.exists(folder.personKeys());
     }
@@ -92,7 +91,7 @@ final class PersonKeyMachine extends DurableMachine {
         super.initialize(server, groupId, storage);
     }
 
-    /** @throws IOException if the disk is full, say: Raft goes on and keeps its log until a later one succeeds */
+    /** @throws IOException e.g. if the disk is full; Raft keeps its log until a later snapshot succeeds */
     @Override
     public synchronized long takeSnapshot() throws IOException {
         byte[] bytes = table.encode();
@@ -128,23 +127,23 @@ final class PersonKeyMachine extends DurableMachine {
         super.notifyTermIndexUpdated(term, index);
     }
 
-    /** Says nothing of what was applied: a leader's call to copy its table names a configuration far ahead. */
+    /** Does not advance the applied index: a snapshot notification carries a configuration that is far ahead. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
-        // Taking over the leader's table writes the file and drops the whole log anyway.
+        // Copying the leader's table writes the file and drops the whole log anyway.
         if (!copying) {
             rewriteAndPurge();
         }
     }
 
-    /** A snapshot now, on the applying thread, whatever the usual distance between two. */
+    /** Forces a snapshot on the apply thread, regardless of the usual interval. */
     private void rewriteAndPurge() {
         RaftServer server = getServer().join();
         server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
                         ClientId.randomId(), server.getId(), getGroupId(), 1, SNAPSHOT_MILLIS, 1))
                 .whenComplete((reply, failure) -> {
                     if (failure != null || !reply.isSuccess()) {
-                        // Being stopped, usually; the next election makes it do so again.
+                        // Usually a shutdown; the next election triggers it again.
                         LOG.info(
                                 "{} will rewrite its subject keys later: {} {}",
                                 server.getId(),
@@ -155,8 +154,8 @@ final class PersonKeyMachine extends DurableMachine {
     }
 
     /**
-     * Answers nothing to nothing (who asks wants this member to have caught up), a part of the table (see
-     * {@link PersonKeyCopy}), or whether nothing up to an index (8 bytes) is left.
+     * Handles three requests: an empty read barrier, a table chunk (see {@link PersonKeyCopy}), or a check that
+     * everything up to an index (8 bytes) has been purged.
      */
     @Override
     public CompletableFuture<Message> query(Message request) {

@@ -18,10 +18,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Who has which key, and whose was erased, as of one Raft entry.
+ * The subject keys and erasure tombstones as of one Raft entry.
  *
- * <p>As bytes: version (1), Raft term (8) and index (8), number of persons (4), then for each the id (modified UTF-8
- * after its length, 2) and the length of the key (1: 32, or 0 if erased) with the key; last the SHA-256 of all that (32).
+ * <p>Format: version (1), Raft term (8) and index (8), subject count (4), then for each the id (2-byte length, modified
+ * UTF-8), key length (1: 32, or 0 if erased) and key; finally the SHA-256 of all that (32).
  */
 final class PersonKeyTable {
 
@@ -33,7 +33,7 @@ final class PersonKeyTable {
     private final Map<String, byte[]> keys = new TreeMap<>();
     private TermIndex applied = TermIndex.valueOf(0, RaftLog.INVALID_LOG_INDEX);
 
-    /** @throws IllegalArgumentException if these are not the bytes of a table of this version, or not all as written */
+    /** @throws IllegalArgumentException if the bytes are corrupt or of another version */
     static PersonKeyTable decode(byte[] bytes) {
         int end = bytes.length - DIGEST_BYTES;
         if (end < 0 || !ByteBuffer.wrap(bytes, end, DIGEST_BYTES).equals(digest(bytes, end))) {
@@ -107,7 +107,7 @@ final class PersonKeyTable {
         return bytes.toByteArray();
     }
 
-    /** Does nothing if what was taken over from a peer includes this entry. */
+    /** Applies a change, unless a table copied from a peer already includes it. */
     synchronized void apply(PersonKeyChange change, TermIndex at) {
         if (at.getIndex() <= applied.getIndex()) {
             return;
@@ -142,14 +142,14 @@ final class PersonKeyTable {
         return key != null && key.length == 0;
     }
 
-    /** The same keys for a group that has committed nothing yet. */
+    /** Returns a copy for a group that has committed nothing yet. */
     synchronized PersonKeyTable ofNewGroup() {
         PersonKeyTable begun = new PersonKeyTable();
         begun.keys.putAll(keys);
         return begun;
     }
 
-    /** Takes over another table as a whole. */
+    /** Replaces the whole content with that of another table. */
     synchronized void replaceBy(PersonKeyTable other) {
         keys.clear();
         keys.putAll(other.keys);

@@ -20,9 +20,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Commits changes of the keys of persons through whoever leads their group: a shard's leader is often another node. A
- * change may be sent twice, or arrive late. So a request names persons only, and the leader draws new keys for each
- * proposal: the bytes of a key that was destroyed never enter the Raft log again.
+ * Commits subject key changes through the key group's leader, which often differs from a shard's leader. Requests may
+ * be duplicated or delayed, so they carry only subject ids and the leader generates new keys for each proposal. The
+ * bytes of an erased key thus never re-enter the Raft log.
  */
 final class PersonKeyWriting {
 
@@ -31,10 +31,10 @@ final class PersonKeyWriting {
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long APPLIED_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** After so long a leader that is silent is not waited for: whoever leads by then is asked. */
+    /** Time to wait for the leader before retrying on the then current one. */
     private static final Duration ANSWER = Duration.ofSeconds(3);
 
-    /** In place of an index: nothing was proposed. */
+    /** Returned instead of an index if nothing was proposed. */
     private static final long REFUSED = -1;
 
     private final SecureRandom random = new SecureRandom();
@@ -50,9 +50,9 @@ final class PersonKeyWriting {
     }
 
     /**
-     * Returns once this member's own table has the change.
+     * Commits the change and waits until the local table has it.
      *
-     * @param change if it creates keys, with empty ones
+     * @param change a creation must carry empty keys
      * @return its Raft index
      */
     long commit(PersonKeyChange change, String personId) {
@@ -95,7 +95,7 @@ final class PersonKeyWriting {
         return index;
     }
 
-    /** @return whether to go on */
+    /** @return whether to keep waiting */
     private static boolean pause(long nanos, long deadline) {
         LockSupport.parkNanos(nanos);
         return System.nanoTime() < deadline && !Thread.currentThread().isInterrupted();

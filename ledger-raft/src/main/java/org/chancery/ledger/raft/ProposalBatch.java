@@ -7,14 +7,13 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /**
- * What one Raft log entry carries: one proposal as {@link Proposal} writes it, or several that were made at the same
- * time and share what an entry costs.
+ * Encodes the payload of a Raft log entry: one {@link Proposal}, or several concurrent ones that share its cost.
  *
- * <p>Bytes of several: version (1), then each after its length (4, big-endian).
+ * <p>Batch format: version (1), then each proposal prefixed with its length (4, big-endian).
  */
 final class ProposalBatch {
 
-    /** Another first byte than a single proposal's. */
+    /** Differs from the first byte of a single proposal. */
     private static final byte VERSION = 2;
 
     private ProposalBatch() {}
@@ -34,7 +33,7 @@ final class ProposalBatch {
         return UnsafeByteOperations.unsafeWrap(out.array());
     }
 
-    /** @throws IllegalArgumentException if the bytes are no proposals of a known version */
+    /** @throws IllegalArgumentException if the bytes are malformed or of an unknown version */
     static List<Proposal> decode(ByteString message) {
         if (message.isEmpty() || message.byteAt(0) != VERSION) {
             return List.of(Proposal.decode(message));

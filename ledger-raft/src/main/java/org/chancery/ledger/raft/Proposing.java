@@ -10,16 +10,16 @@ import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
 
 /**
- * One voter's proposals on their way into the Raft log. As long as few entries are under way, each proposal becomes one
- * at once; otherwise it waits, and what waits goes together in the next entry. So a caller who is alone waits for
- * nobody, and many share what an entry costs: its way through Raft, to the other voters, and its fsync.
+ * Batches one voter's proposals into Raft entries (group commit). While few entries are in flight, a proposal is
+ * submitted at once; otherwise it is queued for the next batch. A lone caller never waits, and concurrent callers share
+ * the cost of replication and fsync.
  */
 final class Proposing {
 
-    /** So many, that one is written while another is sent and a third is applied. */
+    /** Enough for one entry to be written while a second is sent and a third is applied. */
     private static final int UNDER_WAY = 3;
 
-    /** Entries stay small beside a segment of the Raft log, and a batch is applied in a few milliseconds. */
+    /** Keeps entries small relative to a Raft log segment, and quick to apply (a few milliseconds). */
     private static final int BATCH = 128;
 
     private static final long BATCH_BYTES = 128 * 1024L;
@@ -27,7 +27,7 @@ final class Proposing {
     private final Deque<Asked> waiting = new ArrayDeque<>();
     private final GivingUp givingUp;
 
-    /** Those of which a caller still waits: whatever becomes of Raft's replies, callers wait for a limited time. */
+    /** Batches with a waiting caller. Callers time out, so a lost Raft reply cannot hold a slot forever. */
     private final List<List<Asked>> underWay = new ArrayList<>();
 
     /** A proposal whose caller waits. */
@@ -38,7 +38,7 @@ final class Proposing {
         }
     }
 
-    /** Ends a wait for the reason why its proposal is not, or perhaps not, in the log. */
+    /** Fails a pending append whose proposal did not, or may not have, reached the log. */
     @FunctionalInterface
     interface GivingUp {
         void giveUp(Proposal proposal, AwaitedAppend wait, Throwable cause);
@@ -48,7 +48,7 @@ final class Proposing {
         this.givingUp = givingUp;
     }
 
-    /** Returns at once; the waits end when the log has answered. */
+    /** Queues the requests and returns at once; they complete asynchronously. */
     void propose(List<Asked> asked) {
         synchronized (this) {
             waiting.addAll(asked);
@@ -62,7 +62,7 @@ final class Proposing {
         }
     }
 
-    /** What goes into the next entry; nothing if none waits or enough are under way. */
+    /** Takes the next batch; empty if nothing is queued or too many batches are in flight. */
     private synchronized List<Asked> next() {
         Optional<Asked> first = first();
         underWay.removeIf(
@@ -85,7 +85,9 @@ final class Proposing {
         return batch;
     }
 
-    /** Who waits longest. Those before who gave up are forgotten: asking all who wait each time costs too much. */
+    /**
+     * Returns the oldest live request, dropping abandoned ones before it. Scanning the whole queue would be too slow.
+     */
     private Optional<Asked> first() {
         while (!waiting.isEmpty() && !waiting.getFirst().answer().wanted()) {
             waiting.removeFirst();
@@ -109,16 +111,16 @@ final class Proposing {
         synchronized (this) {
             underWay.removeIf(other -> other == batch);
             if (failure.filter(Proposing::isWithdrawn).isPresent()) {
-                // The entry did not enter for the sake of one: the others go again, before what came later.
+                // One withdrawn proposal blocked the entry: requeue the batch ahead of later requests.
                 batch.reversed().forEach(waiting::addFirst);
             }
         }
         failure.filter(cause -> !isWithdrawn(cause))
                 .ifPresent(cause -> batch.forEach(asked -> givingUp.giveUp(asked.proposal(), asked.answer(), cause)));
-        Thread.startVirtualThread(this::goOn); // this one is Raft's own, and may hold what a submission waits for
+        Thread.startVirtualThread(this::goOn); // this is a Raft thread and may hold a lock that submitting needs
     }
 
-    /** A success needs nothing: the state machine has answered the waits by then. */
+    /** Extracts the failure, if any. On success the state machine has already completed the appends. */
     private static Optional<Throwable> failed(RaftClientReply reply, Throwable failure) {
         if (failure != null) {
             return Optional.of(failure);
@@ -126,12 +128,12 @@ final class Proposing {
         return reply.isSuccess() ? Optional.empty() : Optional.ofNullable(reply.getException());
     }
 
-    /** Raft puts it into an exception of its own, unless it comes at the last moment. */
+    /** Raft wraps the exception, unless it is thrown just before the append. */
     private static boolean isWithdrawn(Throwable failure) {
         return failure instanceof Withdrawn || failure.getCause() instanceof Withdrawn;
     }
 
-    /** Somebody who proposed a record of this entry no longer waits, so the entry must not enter the log. */
+    /** A proposer of this entry has stopped waiting, so the entry must not enter the log. */
     static final class Withdrawn extends StateMachineException {
         private static final long serialVersionUID = 1;
 

@@ -25,9 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What members ask each other for whoever stands above the ledger. A question travels as a read of the peer's state, so
- * the connection and who may use it are those of the group. Its first bytes tell it from a request for leaves
- * ({@link LeafCopy}).
+ * RPC between members, for the layers above the ledger. A request travels as a Raft read of the peer's state, so it
+ * uses the group's connections and authentication. A prefix distinguishes it from a leaf request ({@link LeafCopy}).
  */
 final class Questions implements Members {
 
@@ -43,7 +42,7 @@ final class Questions implements Members {
     private static final byte[] NO = {0};
     private static final Duration SHORTLY = Duration.ofMillis(500);
 
-    /** They end by themselves when nothing is asked. */
+    /** Idle threads terminate on their own. */
     static final Executor THREADS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("question").factory());
 
@@ -70,17 +69,17 @@ final class Questions implements Members {
         return ready || shards.values().stream().anyMatch(ShardMembers::hasEngine);
     }
 
-    /** The same members as those of a shard; the same object each time. */
+    /** Returns the messaging for a shard; always the same instance. */
     ShardMembers ofShard(String name) {
         return shards.computeIfAbsent(name, first -> new ShardMembers(slot, name));
     }
 
-    /** @param shared the list of nodes, and the keys, that members of a cluster share */
+    /** @param shared applies the cluster's membership and key changes */
     void shapedBy(ClusterWatch shared) {
         watch = Optional.of(shared);
     }
 
-    /** Follows what the log says of nodes and keys. */
+    /** Returns the observer of membership and key changes. */
     NodeWatch nodes() {
         return watch.<NodeWatch>map(shared -> shared).orElse(NodeWatch.NONE);
     }
@@ -144,7 +143,7 @@ final class Questions implements Members {
         ready = can;
     }
 
-    /** Says whether this member's disk has room: without it nothing can be recorded here, so another one should lead. */
+    /** Sets whether this member has disk space. Without it nothing can be recorded, so another member should lead. */
     void hasRoom(boolean enough) {
         room = enough;
     }
@@ -154,7 +153,7 @@ final class Questions implements Members {
         form = newest;
     }
 
-    /** Whether every other member that answers reads what this one writes. */
+    /** Returns whether every responsive peer can read the format that this member writes. */
     boolean isReadByAll() {
         return slot.running()
                 .flatMap(RunningVoter::others)
@@ -162,7 +161,7 @@ final class Questions implements Members {
                 .isEmpty();
     }
 
-    /** The other members; those first whose engines read the fewest forms, and of equals the standbys last. */
+    /** Returns the other members, oldest record format first; on a tie, standbys come last. */
     List<RaftPeer> oldestFirst() {
         RunningVoter running = slot.required();
         return running.voter().membership().others(slot.id()).stream()
@@ -173,7 +172,7 @@ final class Questions implements Members {
                 .toList();
     }
 
-    /** Whether a member writes what this one cannot read: given the lead, it would only give it back. */
+    /** Returns whether a member writes a format this one cannot read, and so would hand leadership back. */
     boolean isNewer(String member) {
         return slot.required()
                 .others()
@@ -181,7 +180,7 @@ final class Questions implements Members {
                 .isPresent();
     }
 
-    /** Whether a member's role is to lead only while no other one can. */
+    /** Returns whether a member should lead only when no other can. */
     boolean isStandby(String member) {
         return watch.filter(shared -> shared.nodes().isStandby(member)).isPresent();
     }
@@ -194,7 +193,7 @@ final class Questions implements Members {
         return ready && mayWrite();
     }
 
-    /** Whether an engine of this node could record anything, in whichever ledger. */
+    /** Returns whether this node's engines can write to any ledger. */
     boolean mayWrite() {
         return room && isReadByAll();
     }
@@ -205,7 +204,7 @@ final class Questions implements Members {
                 .isPresent();
     }
 
-    /** Whether another member has begun to take part in a group; one that does not answer at once has not. */
+    /** Returns whether a peer has joined the group; false unless it responds promptly. */
     boolean takesPart(String member, RaftGroupId group) {
         try {
             byte[] id = group.getUuid().toString().getBytes(StandardCharsets.US_ASCII);
@@ -215,7 +214,7 @@ final class Questions implements Members {
         }
     }
 
-    /** Whether the engine of another member can act; one that does not answer at once cannot. */
+    /** Returns whether a peer's engine is ready; false unless it responds promptly. */
     boolean isReady(String member) {
         try {
             return Arrays.equals(YES, ask(member, READY, new byte[0], SHORTLY));
@@ -242,7 +241,7 @@ final class Questions implements Members {
         }
     }
 
-    /** Gives the ledger's lead to this peer. */
+    /** Transfers leadership of the main ledger to the peer. */
     void giveTo(RaftPeer other) throws IOException {
         Voter voter = slot.required().voter();
         voter.lines()
@@ -254,7 +253,7 @@ final class Questions implements Members {
         answerers.put(topic, answerer);
     }
 
-    /** The asked member's side; on a thread of its own, since an answer may wait for the log. */
+    /** Handles a request on a separate thread, since the handler may wait for the log. */
     CompletableFuture<ByteString> answered(ByteString request) {
         CompletableFuture<ByteString> answer = new CompletableFuture<>();
         THREADS.execute(() -> {

@@ -27,7 +27,7 @@ import org.chancery.ledger.LedgerException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What lies in a group's folder of Raft's storage, read from the names of its files. */
+/** Inspects and maintains the files in a group's Raft storage directory. */
 final class RaftLogFiles {
 
     /** {@code log_FIRST-LAST} is closed, {@code log_inprogress_FIRST} is being written. */
@@ -55,11 +55,11 @@ final class RaftLogFiles {
     }
 
     /**
-     * Removes the segments of a log that ends before what the voter has applied. A crash leaves it so: committed means
-     * that a majority has the entry on disk, which need not be this voter, and Raft takes up no log with a gap.
+     * Deletes the segments of a log that ends before the applied index, since Raft cannot load a log with a gap. A
+     * crash can cause this: an entry is committed once a majority has it on disk, which need not include this voter.
      *
-     * @param applied Raft index of the last entry that the voter's own durable state includes
-     * @throws LedgerException.Unavailable if the log is damaged: then nobody knows where it ends, and it is left alone
+     * @param applied Raft index of the last entry in the voter's durable state
+     * @throws LedgerException.Unavailable if the log is damaged; its end is then unknown and it is left untouched
      */
     static void dropIfBehind(Path current, long applied) {
         if (!Files.isDirectory(current)) {
@@ -83,13 +83,16 @@ final class RaftLogFiles {
         }
     }
 
-    /** The way out for a voter whose Raft log is of no use. */
+    /** Returns the operator instructions for an unusable Raft log. */
     static String remedy(Path current) {
         return "Nothing was changed. If the other voters are healthy, move the directory " + current.getParent()
                 + " away and restart: its content is fetched from them.";
     }
 
-    /** Index of the last entry; an open segment may hold none. {@link OpenSegment} has cut what was torn. */
+    /**
+     * Returns the last entry's index; an open segment may be empty. {@link OpenSegment} has already removed a torn
+     * tail.
+     */
     private static long last(List<LogSegmentPath> segments) throws IOException {
         AtomicLong last = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
         for (LogSegmentPath segment : segments.subList(Math.max(0, segments.size() - 2), segments.size())) {
@@ -114,17 +117,17 @@ final class RaftLogFiles {
         return name.matches() && name.group(2) != null ? Long.parseLong(name.group(2)) : RaftLog.INVALID_LOG_INDEX;
     }
 
-    /** Whether the term and the vote are there, without which a voter could vote twice in a term. */
+    /** Returns whether the term and vote are stored. Without them a voter could vote twice in a term. */
     static boolean remembersVotes(Path current) {
         return Files.exists(votes(current));
     }
 
-    /** Where Raft keeps them: lines {@code term=} and {@code votedFor=}. */
+    /** Returns Raft's file with the lines {@code term=} and {@code votedFor=}. */
     static Path votes(Path current) {
         return current.resolve("raft-meta");
     }
 
-    /** Who voted when this voter last heard of it, before Raft runs; nobody if it never did. */
+    /** Reads the voters of the last stored configuration before Raft starts; empty if there is none. */
     static Set<String> voting(Path current) {
         Path file = current.resolve(VOTING);
         if (!Files.exists(file)) {
@@ -139,7 +142,7 @@ final class RaftLogFiles {
         }
     }
 
-    /** Has Raft begin with these as if its first entry said so, which is what the first leader writes there. */
+    /** Stores these peers as the initial configuration, as the first leader would in its first entry. */
     static void writeVoting(Path current, List<RaftPeer> peers) {
         VoterFolder.writeDurably(
                 current.resolve(VOTING),
@@ -150,7 +153,7 @@ final class RaftLogFiles {
                         .toByteArray());
     }
 
-    /** Removes a group's folder. */
+    /** Deletes a group's directory. */
     static void delete(Path group) {
         if (!Files.exists(group)) {
             return;

@@ -13,46 +13,46 @@ import org.apache.ratis.util.TimeDuration;
 import org.chancery.ledger.Ledger;
 
 /**
- * How Ratis runs here. Heartbeats go out at half the shortest election time-out.
+ * The Ratis configuration. Heartbeats are sent at half the minimum election timeout.
  *
  * @param snapshotEvery Raft entries after which the store is synced and the Raft log purged
- * @param elections when a voter stands for election
- * @param inCluster the same, should it turn out to be a cluster's
+ * @param elections the election timeouts
+ * @param inCluster the election timeouts to use on a cluster node
  */
 record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
 
-    /** The shortest and the longest time without a leader after which a voter stands for election. */
+    /** The minimum and maximum election timeout. */
     record Timeouts(Duration min, Duration max) {
 
         /**
-         * In one process all voters pause together; shorter ones elect anew when the machine is merely busy, and there is no
-         * other engine to take over.
+         * Voters in one process pause together and have no other engine to fail over to, so shorter timeouts would only
+         * cause elections under load.
          */
         static final Timeouts ONE_PROCESS = new Timeouts(Duration.ofMillis(1_500), Duration.ofMillis(2_500));
 
         /**
-         * In a cluster people wait for the next leader, and an election that was not needed costs them less: what they asked
-         * for is done by whoever leads then.
+         * Shorter, because users wait during failover, and a needless election is cheap: their commands run on the new
+         * leader.
          */
         static final Timeouts CLUSTER = new Timeouts(Duration.ofMillis(800), Duration.ofMillis(1_300));
     }
 
     static final RaftSettings USUAL = new RaftSettings(4_096);
 
-    /** A log segment; an entry of just this size closes the open one (see {@link PersonKeyChange.Roll}). */
+    /** Size of a log segment; an entry of this size closes the open one (see {@link PersonKeyChange.Roll}). */
     static final int SEGMENT_BYTES = 512 * 1024;
 
     /** Room for the longest entry and its framing. Ratis allocates one such buffer per group and voter. */
     static final long LONGEST_ENTRY = Ledger.MAX_PRIVATE_BYTES + Ledger.MAX_PUBLIC_BYTES + 64 * 1024L;
 
     /**
-     * When a leader tries a follower again that fails: for good, and sooner than any election begins. A voter that lost
-     * its log hears of its group by the second message; if that came late, it would stand for election without knowing
-     * anybody, upon which Ratis closes it.
+     * The leader retries a failing follower indefinitely, and faster than any election timeout. A voter that lost its
+     * log learns its group from the second message; if that were late, it would start an election without peers and
+     * Ratis would close it.
      */
     private static final String TRY_AGAIN = "1ms,10, 200ms,2000000000";
 
-    /** A follower that answered within this time counts as answering: a heartbeat and a half, of the slowest. */
+    /** A follower counts as responsive for this long: 1.5 times the longest heartbeat interval. */
     static final Duration ANSWERED_RECENTLY = Duration.ofMillis(1_125);
 
     RaftSettings(int snapshotEvery) {
@@ -64,8 +64,8 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
     }
 
     /**
-     * @param address where it listens
-     * @param first whether it stands for election at once when it starts; the others wait for it
+     * @param address the listen address
+     * @param first whether it starts an election immediately while the others wait
      */
     RaftProperties properties(VoterFolder folder, InetSocketAddress address, boolean first) {
         RaftProperties properties = new RaftProperties();
@@ -94,7 +94,7 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS));
     }
 
-    /** For who asks members and is none. */
+    /** Returns the properties for a client that is not a running member. */
     static RaftProperties ofClient() {
         RaftProperties properties = new RaftProperties();
         GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(LONGEST_ENTRY + (2 << 20)));
@@ -108,7 +108,7 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
                 properties, millis(elections.max().toMillis()));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(first ? 100 : 1_500));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(first ? 200 : 2_500));
-        // A leader that lost its majority may stand again as soon as an election time-out has passed.
+        // A leader that lost its majority may be a candidate again after one election timeout.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, millis(elections.min().toMillis()));
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
@@ -126,9 +126,9 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
     }
 
     /**
-     * Few entries are under way at a time ({@link Proposing}); these limits are for what Ratis never gives back: an entry
-     * refused at the last moment keeps its permit as long as its leader leads. With the usual 4,096 a leader whose
-     * callers gave up that often would refuse all others.
+     * Raises the pending-write limits. Few entries are in flight ({@link Proposing}), but Ratis leaks the permit of an
+     * entry rejected just before the append, until leadership changes. With the default of 4,096, that many abandoned
+     * appends would block all others.
      */
     private static void underWay(RaftProperties properties) {
         RaftServerConfigKeys.Write.setElementLimit(properties, 65_536);
@@ -139,7 +139,7 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, snapshotEvery);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        // Purging waits for nobody: who is far behind copies leaves from the leader's store.
+        // Purging never waits: a lagging follower copies leaves from the leader's store.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, false);
     }

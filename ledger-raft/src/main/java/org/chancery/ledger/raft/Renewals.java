@@ -12,8 +12,8 @@ import org.chancery.ledger.GroupCipher.Renewal;
 import org.chancery.ledger.GroupCipher.Renewal.Reason;
 
 /**
- * Why keys of the group and of its voters were made anew, in {@code group.renewals} of the data folder, for the ledger to
- * tell once the node writes again. A line each: the key's name, the reason, the voters.
+ * The {@code group.renewals} file, which lists group and member key rotations so that they can be recorded in the
+ * ledger once the node is writable. Each line has the key's name, the reason and the voters.
  */
 record Renewals(Path data) {
 

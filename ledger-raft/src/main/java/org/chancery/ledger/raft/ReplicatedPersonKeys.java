@@ -23,12 +23,12 @@ import org.chancery.ledger.PersonKeys;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@link PersonKeys} through one voter. See {@link PersonKeyMachine} for how a key is forgotten. */
+/** {@link PersonKeys} backed by one voter. See {@link PersonKeyMachine} for how a key is erased. */
 final class ReplicatedPersonKeys implements PersonKeys {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicatedPersonKeys.class);
 
-    /** So many missing keys are remembered; then each is asked for once more. */
+    /** Capacity of the negative cache, which is cleared when full. */
     private static final int MOST_MISSING = 100_000;
 
     private static final Duration FORGETTING = Duration.ofSeconds(10);
@@ -63,7 +63,7 @@ final class ReplicatedPersonKeys implements PersonKeys {
         if (!fresh.isEmpty()) {
             writing.commit(new PersonKeyChange.Create(fresh), fresh.firstKey());
         }
-        // Another call may have made or erased one meanwhile: what counts is what the members agreed on.
+        // A concurrent call may have created or erased a key: return the committed state.
         personIds.forEach(this::refuseErased);
         Map<String, byte[]> keys = new HashMap<>();
         personIds.forEach(personId -> keys.put(personId, find(personId).orElseThrow()));
@@ -83,7 +83,7 @@ final class ReplicatedPersonKeys implements PersonKeys {
         return key.isPresent() || known.erased(personId) ? key : justMade(personId);
     }
 
-    /** On a member that stands by a key may be missing that its leader has made: whoever reads a new case needs it. */
+    /** Catches up first: a follower may lack a key that the leader just created for a new case. */
     private Optional<byte[]> justMade(String personId) {
         try {
             return voter.get().personsNow(SHORTLY).find(personId);
@@ -119,7 +119,7 @@ final class ReplicatedPersonKeys implements PersonKeys {
         long erasure = -1;
         String last = "";
         for (String personId : personIds) {
-            // Also for a key that is not known here: its creation may be on its way.
+            // Also erase locally unknown keys, whose creation may be in flight.
             erasure = writing.commit(new PersonKeyChange.Erase(personId), personId);
             last = personId;
         }
@@ -137,7 +137,7 @@ final class ReplicatedPersonKeys implements PersonKeys {
         return new Purge(purged, pending);
     }
 
-    /** Waits until a member has nothing left of what came before this entry; a member that is away does so later. */
+    /** Waits until a member has purged everything up to this entry. An offline member does so later. */
     private boolean forgotten(RaftPeer peer, long erasure, long deadline) {
         ByteString question = ByteString.copyFrom(
                 ByteBuffer.allocate(Long.BYTES).putLong(erasure).flip());

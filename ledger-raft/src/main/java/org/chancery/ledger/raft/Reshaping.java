@@ -16,15 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings all Raft groups to what the list of nodes says, on whoever leads them: one node at a time, so that at every moment
- * a majority of the old voters is one of the new ones. It looks at what is and what should be, and remembers nothing:
- * whoever leads after it goes on.
+ * Reconciles the configuration of each Raft group that this node leads with the node list. It changes one node at a
+ * time, so old and new majorities always overlap. It compares actual with desired state and persists nothing, so any
+ * later leader can continue.
  *
- * <p>A new node votes once it has what the others have. Until then it is asked again and again, and the group goes on. Of
- * two nodes that change places the old one goes when the new one votes. A leader that is to go gives the lead away first.
+ * <p>A new node votes once it has caught up; until then the change is retried while the group keeps running. A replaced
+ * node leaves when its successor votes. A departing leader first transfers leadership.
  *
- * <p>A shard holds cases, so a node that is to go does not vote there for as long as its successor copies: it goes once
- * that votes on the main ledger, and from the shards first.
+ * <p>Shards hold cases, so a departing node does not stay in them while its successor copies them. It leaves as soon as
+ * the successor votes on the main ledger, and leaves the shards first.
  */
 final class Reshaping implements AutoCloseable {
 
@@ -32,21 +32,21 @@ final class Reshaping implements AutoCloseable {
     private static final long PACE_MILLIS = 500;
     private static final String MAIN = "reshaping";
 
-    /** How long the main groups wait for shards to let a node go. */
+    /** Maximum time the main groups wait for the shards to remove a node. */
     private static final Duration SHARDS_FIRST = Duration.ofSeconds(15);
 
     private final Voter voter;
     private final Sides sides;
     private final NodeList nodes;
     private final Questions questions;
-    /** A side ledger may be copied for minutes, and a node that is replaced must go from the others at once. */
+    /** One thread per side ledger, so that a long copy does not delay a node's removal from other groups. */
     private final Map<String, Thread> threads = new ConcurrentHashMap<>();
 
-    /** Since when shards are waited for, by the node that is to go. */
+    /** Start of the wait for the shards, by departing node. */
     private final Map<String, Long> leaving = new ConcurrentHashMap<>();
 
     private volatile boolean closed;
-    /** Why it did not come to that, by group. */
+    /** The last logged failure, by group. */
     private final Map<String, String> told = new ConcurrentHashMap<>();
 
     Reshaping(Voter voter, Sides sides, NodeList nodes, Questions questions) {
@@ -86,7 +86,7 @@ final class Reshaping implements AutoCloseable {
         return voter.membership().isSide(group.getMemberId().getGroupId());
     }
 
-    /** Each group by itself: what keeps one from changing, such as a new node that does not start, keeps no other one. */
+    /** Reconciles one group. A failure, such as a new node that does not start, does not affect other groups. */
     private void attempt(String name, RaftServer.Division group) throws InterruptedException {
         try {
             step(group);
@@ -95,7 +95,7 @@ final class Reshaping implements AutoCloseable {
         }
     }
 
-    /** Once, for as long as it is the same. */
+    /** Logs a failure unless it repeats the previous one. */
     private void tell(String group, String why) {
         if (!closed && !String.valueOf(why).equals(told.put(group, String.valueOf(why)))) {
             LOG.info("The voters of the {} do not match the node list yet; retrying: {}", group, why);
@@ -143,8 +143,8 @@ final class Reshaping implements AutoCloseable {
     }
 
     /**
-     * Once it has left the main groups nobody lets it in, and a shard may need its vote to agree that it goes. One that
-     * clings to a shard's lead gains no more than this wait.
+     * Returns whether to wait for the shards. A node that has left the main groups cannot connect, but a shard may need
+     * its vote to commit the removal. The timeout bounds a node that will not give up shard leadership.
      */
     private boolean awaitsShards(RaftPeerId node) {
         long since = leaving.computeIfAbsent(node.toString(), first -> System.nanoTime());
@@ -153,7 +153,9 @@ final class Reshaping implements AutoCloseable {
                         .anyMatch(shard -> shard.division().getRaftConf().getPeer(node) != null);
     }
 
-    /** A new node reads of side ledgers once it runs. Raft would wait for it, and other groups with it. */
+    /**
+     * A new node discovers side ledgers only once it runs. Adding it earlier would block Raft, and other groups too.
+     */
     private void requireThere(RaftServer.Division group, String node) throws IOException {
         if (isSide(group) && !questions.takesPart(node, group.getMemberId().getGroupId())) {
             throw new IOException(node + " has not joined the group yet");
@@ -172,7 +174,7 @@ final class Reshaping implements AutoCloseable {
         LOG.info("The voters are now {}", peers.stream().map(RaftPeer::getId).toList());
     }
 
-    /** To one whose engine can act, if there is one. The leads of the other groups move by themselves. */
+    /** Transfers main ledger leadership, preferably to a ready node. The other groups follow automatically. */
     private void giveAway(RaftServer.Division group, Set<String> voting) throws IOException {
         if (!group.getMemberId().getGroupId().equals(voter.membership().ledgerGroup())) {
             return;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.GroupCipher;
 
-/** A voter with what runs beside its Raft server. */
+/** A voter together with the background services that run alongside its Raft server. */
 final class RunningVoter implements AutoCloseable {
 
     private final Voter voter;
@@ -17,12 +17,12 @@ final class RunningVoter implements AutoCloseable {
     private final Optional<Succession> succession;
     private final Optional<Reshaping> reshaping;
     private final Optional<PeerHeads> others;
-    /** The {@link #terms} in which the keys of persons had last caught up. */
+    /** The {@link #terms} when the subject keys last caught up. */
     private volatile long personsCaughtUp = -1;
 
     /**
-     * @param nodes those of the cluster; empty if all voters run in this process
-     * @param questions how voters of other processes are asked
+     * @param nodes the cluster's nodes; empty if all voters run in this process
+     * @param questions RPC to remote voters
      */
     RunningVoter(
             Voter voter,
@@ -49,23 +49,23 @@ final class RunningVoter implements AutoCloseable {
         return voter;
     }
 
-    /** Whether Raft still runs it; a voter that cannot write its store any more closes itself. */
+    /** Returns whether all its Raft groups are running; a voter that cannot write its store closes itself. */
     boolean alive() {
         return voter.groups().values().stream()
                 .allMatch(group -> group.getInfo().isAlive());
     }
 
-    /** How far voters of other processes are; empty if there are none. */
+    /** Returns the remote voters' tree heads; empty if there are no remote voters. */
     Optional<PeerHeads> others() {
         return others;
     }
 
-    /** Its part in the main ledger. */
+    /** Returns its replica of the main ledger. */
     LedgerMember main() {
         return main;
     }
 
-    /** Its parts in the others. */
+    /** Returns its side ledger replicas. */
     Sides sides() {
         return sides;
     }
@@ -75,11 +75,10 @@ final class RunningVoter implements AutoCloseable {
     }
 
     /**
-     * The keys of persons, not older than the present term of the ledger or of any shard: right after a start, or when another member led
-     * until now, this one may be behind what the group committed, so the first caller waits until it has caught up. Later
-     * reads ask nobody.
+     * Returns the subject keys, no older than the current term of the ledger or of any shard. After startup or a leader
+     * change, the first caller waits for this member to catch up; later reads are local.
      *
-     * @throws LedgerException.NoQuorum if the group cannot tell how far it is
+     * @throws LedgerException.NoQuorum if the group cannot confirm its commit index
      */
     PersonKeyTable personsCaughtUp(Duration timeout) {
         long term = others.isPresent() ? terms() : 0;
@@ -90,7 +89,7 @@ final class RunningVoter implements AutoCloseable {
         return persons.table();
     }
 
-    /** Grows whenever another node may have begun to execute cases. */
+    /** Increases whenever another node may have started executing cases. */
     private long terms() {
         return voter.ledger().getInfo().getCurrentTerm()
                 + sides.shards().stream()
@@ -98,12 +97,12 @@ final class RunningVoter implements AutoCloseable {
                         .sum();
     }
 
-    /** Raft index of the last change of the keys of persons that this member has. */
+    /** Returns the Raft index of the last subject key change applied on this member. */
     long personsApplied() {
         return persons.table().applied().getIndex();
     }
 
-    /** As {@link #personsCaughtUp}; on a member that does not lead, also what was committed a moment ago. */
+    /** Like {@link #personsCaughtUp}, but a follower always catches up first. */
     PersonKeyTable personsNow(Duration timeout) {
         if (others.isPresent() && !voter.persons().getInfo().isLeader()) {
             catchUpPersons(timeout);

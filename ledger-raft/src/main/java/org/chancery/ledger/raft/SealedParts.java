@@ -14,11 +14,11 @@ import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.LedgerException;
 
 /**
- * Private parts under the group's data key: AES-256-GCM (NIST SP 800-38D) with random 96-bit nonces and the record id
- * as associated data.
+ * Encrypts private parts with the group's data key: AES-256-GCM (NIST SP 800-38D) with random 96-bit nonces and the
+ * record id as associated data.
  *
- * <p>Bytes: version (1), key id (8, big-endian), nonce (12), ciphertext with its 128-bit tag. A key seals at most
- * 2<sup>32</sup> parts (SP 800-38D §8.3); renew it long before.
+ * <p>Format: version (1), key id (8, big-endian), nonce (12), ciphertext with its 128-bit tag. A key may encrypt at
+ * most 2<sup>32</sup> parts (SP 800-38D §8.3); rotate it long before.
  */
 final class SealedParts implements GroupCipher {
 
@@ -35,7 +35,7 @@ final class SealedParts implements GroupCipher {
         this(() -> keys, List::of);
     }
 
-    /** @param keys asked each time, as the other one: they may be renewed while others hold this */
+    /** @param keys read on every call, like the rotations, since keys may be rotated while this cipher is in use */
     SealedParts(Supplier<GroupKeys> keys, Supplier<List<Renewal>> renewals) {
         this.keys = keys;
         this.renewals = renewals;

@@ -17,7 +17,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.log.LogStore;
 
-/** Which voters a group has, and which of them run in this process: all, or the one of a cluster's node. */
+/** A group's voters and those that run in this process: all of them, or one on a cluster node. */
 final class Seats {
 
     private static final int PREFERRED = 1;
@@ -32,7 +32,7 @@ final class Seats {
         this.here = here;
     }
 
-    /** @throws LedgerException.Unavailable if the folder is of another log, or holds no voter of its cluster */
+    /** @throws LedgerException.Unavailable if the directory belongs to another log or holds no voter of its cluster */
     static Seats of(QuorumConfig config) {
         Optional<ClusterFile> cluster = ClusterFile.read(config.data());
         if (cluster.isEmpty() && config.ports().size() > 1) {
@@ -47,7 +47,7 @@ final class Seats {
                                 .toList()));
     }
 
-    /** A single node's voters lie in one folder, a cluster's do not: without its list, its node must not begin on its own. */
+    /** Prevents a cluster node that lost its node list from starting as a standalone node. */
     private static void requireNoLoneVoter(Path data) {
         if (!Files.isDirectory(data)) {
             return;
@@ -109,17 +109,17 @@ final class Seats {
         return new VoterSlot(id, kind, new VoterFolder(data.resolve(id)));
     }
 
-    /** The first is the engine's. */
+    /** Returns the voters of this process; the first serves the engine. */
     List<VoterSlot> here() {
         return here;
     }
 
-    /** Whether all voters run in this process. */
+    /** Returns whether all voters run in this process. */
     boolean alone() {
         return cluster.isEmpty();
     }
 
-    /** Which of the cluster's nodes this is, from 1 on. */
+    /** Returns this node's number in the cluster, starting at 1. */
     int number() {
         return Integer.parseInt(here.getFirst().id().substring("voter-".length()));
     }
@@ -134,8 +134,8 @@ final class Seats {
     }
 
     /**
-     * Who votes, and where each listens: in a cluster as its list says at each moment, otherwise on loopback, where a
-     * taken port is exchanged for another.
+     * Supplies the voters and their addresses: from the current node list in a cluster, otherwise on loopback,
+     * replacing any port that is taken.
      */
     Supplier<Membership> membership() {
         if (cluster.isPresent()) {
@@ -158,10 +158,10 @@ final class Seats {
     }
 
     /**
-     * Which groups may have committed something. A cluster's node does not see the others: its groups have begun
-     * unless its folder says that it founds them ({@link VoterFolder#founding}).
+     * Returns a test for groups that may have committed entries. A cluster node cannot inspect its peers, so it assumes
+     * they all have unless it has the bootstrap marker ({@link VoterFolder#founding}).
      *
-     * @param stores of the voters that run here
+     * @param stores the local voters' stores
      */
     Predicate<RaftGroupId> begun(Membership membership, Stream<LogStore> stores) {
         if (!alone()) {
@@ -187,8 +187,8 @@ final class Seats {
     }
 
     /**
-     * A voter's state says so, or a majority has entries, of which none need have reached a durable state. If no voter
-     * remembers its votes, all were put back from a backup: they begin the Raft log anew, together.
+     * A group is established if a voter has applied state or a majority has log entries. If no voter has a vote record,
+     * all were restored from a backup and start a new Raft log together.
      */
     private boolean begun(RaftGroupId group, boolean inSomeState) {
         List<GroupMemory> memories =

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Spreads the leaders of shards over a cluster. Each shard prefers the nodes in an order of its own, and whoever leads it
- * gives the lead to the first of them whose engine is ready. If none is, it keeps the lead, unless it was removed from the
- * cluster or keeps the log only. Raft's own priorities would not do: they know nothing of engines.
+ * Spreads shard leaders across a cluster. Each shard has its own node preference order, and its leader transfers
+ * leadership to the first node with a ready engine. If none is ready, it stays leader unless it has been removed or is
+ * log-only. Raft priorities are unsuitable because they ignore engine readiness.
  */
 final class ShardLead implements AutoCloseable {
 
@@ -26,10 +26,10 @@ final class ShardLead implements AutoCloseable {
     private static final long PACE_MILLIS = 500;
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
-    /** Turns in a row in which a node must be found ready before a leader that works makes way for it. */
+    /** Consecutive polls in which a node must be ready before a healthy leader yields to it. */
     private static final int STEADY = 4;
 
-    /** Turns more after it did not take the lead: while that is tried, nothing is written. */
+    /** Extra polls to wait after a failed transfer, since each attempt blocks writes. */
     private static final int AFTER_FAILURE = 20;
 
     private final LedgerMember member;
@@ -41,7 +41,7 @@ final class ShardLead implements AutoCloseable {
     private int turns;
     private volatile boolean closed;
 
-    /** @param rank which shard it is, from 1 on */
+    /** @param rank the shard's ordinal, starting at 1 */
     ShardLead(LedgerMember member, ShardMembers members, int rank) {
         this.member = member;
         this.members = members;
@@ -51,8 +51,9 @@ final class ShardLead implements AutoCloseable {
     }
 
     /**
-     * The nodes as a shard prefers them. The first shard begins with the second node, since the first one usually leads
-     * the main ledger. Shards with the same first choice differ in their second, so that its loss burdens all alike.
+     * Orders the nodes by a shard's preference. The first shard starts with the second node, since the first usually
+     * leads the main ledger. Shards with the same first choice differ in their second, so failover spreads the load
+     * evenly.
      */
     static List<String> order(List<String> nodes, int rank) {
         List<String> order = new ArrayList<>(nodes);
@@ -61,7 +62,7 @@ final class ShardLead implements AutoCloseable {
         return order;
     }
 
-    /** How far the other nodes are in this shard. */
+    /** Returns the other nodes' tree heads in this shard. */
     PeerHeads others() {
         return others;
     }
@@ -101,12 +102,12 @@ final class ShardLead implements AutoCloseable {
         turns = now.isPresent() && now.equals(best) ? turns + 1 : Math.min(turns + 1, 0);
         best = now;
         if (turns >= STEADY) {
-            turns = -AFTER_FAILURE; // forgotten as soon as another one leads
+            turns = -AFTER_FAILURE; // reset as soon as another node leads
             giveTo(now.orElseThrow());
         }
     }
 
-    /** No engine of a new shard is ready before a leader has written its first record, and a log-only one never would. */
+    /** A new shard's engines become ready only after its first record, which a log-only leader would never write. */
     private void leaveToDatabase() {
         if (members.roster().isLogOnly(members.self())) {
             giveToFirst(node -> others.answers(node) && !members.roster().isLogOnly(node));
@@ -140,7 +141,7 @@ final class ShardLead implements AutoCloseable {
         return member.division().getInfo().isLeaderReady();
     }
 
-    /** The nodes of the list that vote here: engines, then standbys. */
+    /** Returns the listed nodes that vote in this shard: engines first, then standbys. */
     private List<String> preferred() {
         List<String> nodes = member.voter().membership().peers().stream()
                 .map(peer -> peer.getId().toString())

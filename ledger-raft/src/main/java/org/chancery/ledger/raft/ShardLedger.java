@@ -6,7 +6,7 @@ import org.chancery.ledger.Members;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.Witnesses;
 
-/** A shard's ledger as one voter sees it: it serves an engine as the main one does, with a leader of its own. */
+/** One voter's view of a shard ledger. It serves an engine like the main ledger, but has its own leader. */
 final class ShardLedger extends VoterLedger {
 
     private final VoterSlot slot;
@@ -40,7 +40,7 @@ final class ShardLedger extends VoterLedger {
         return group.status(slot, Optional.of(name));
     }
 
-    /** It ends with its voter. */
+    /** Does nothing; the ledger is closed with its voter. */
     @Override
     public void close() {}
 }

@@ -10,7 +10,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.Members;
 import org.chancery.ledger.Roster;
 
-/** The cluster's nodes as members of one shard: with its leader, and with topics that no other ledger hears. */
+/** Cluster messaging scoped to one shard, with the shard's leader and its own topic namespace. */
 final class ShardMembers implements Members {
 
     private static final String READY = "ready";
@@ -68,7 +68,7 @@ final class ShardMembers implements Members {
         engine = can;
     }
 
-    /** All engines of a node are of one version. */
+    /** All engines on a node have the same version. */
     @Override
     public void reads(int form) {
         slot.questions().reads(form);
@@ -91,7 +91,7 @@ final class ShardMembers implements Members {
         return engine && slot.questions().mayWrite();
     }
 
-    /** Whether a member could execute this shard's cases; one that does not answer at once cannot. */
+    /** Returns whether a member can execute this shard's cases; false unless it responds promptly. */
     boolean isReady(String member) {
         try {
             return member.equals(self()) ? isReady() : Arrays.equals(YES, ask(member, READY, new byte[0], SHORTLY));

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys that the voters of one group have in common: the log key that signs checkpoints, and the group's data keys.
- * Who has them hands them to those that do not, so a voter that lost its folder gets them back.
+ * Manages the keys shared by a group's voters: the log signing keys and the group's data keys. They are copied to local
+ * voters that lack them, so a voter that lost its directory gets them back.
  */
 final class SharedKeys {
 
@@ -65,7 +65,7 @@ final class SharedKeys {
         share();
     }
 
-    /** Brings every voter's folder up to date. */
+    /** Brings the keys in every local voter's directory up to date. */
     void share() {
         readLogKey();
         memberKeys = readMemberKeys();
@@ -73,9 +73,7 @@ final class SharedKeys {
         groupKeys = GroupKeys.share(members(), begun());
     }
 
-    /**
-     * Reads with what the log signs, as the folder has it now. A cluster's node may have no such key; the others have it.
-     */
+    /** Reloads the log signing keys from disk. A cluster node may lack them and fetch them from its peers. */
     void readLogKey() {
         logKey = withheld ? Optional.empty() : opened();
         logKey.ifPresent(key -> VoterFolder.writePublic(
@@ -98,19 +96,19 @@ final class SharedKeys {
         }
     }
 
-    /** Says whether the keys that are here are those that the log is to sign with. */
+    /** Sets whether the local keys are the ones that the log should sign with. */
     void maySign(boolean can) {
         withheld = !can;
         readLogKey();
     }
 
-    /** Signs nothing from now on. */
+    /** Stops signing. */
     void withhold() {
         withheld = true;
         logKey = Optional.empty();
     }
 
-    /** Lines whose key should lie in a file of the first voter, and does not. */
+    /** Returns the algorithms whose key file is missing from the first voter. */
     private Set<SignatureAlgorithm> missing() {
         Set<SignatureAlgorithm> lines = EnumSet.of(SignatureAlgorithm.ED25519);
         signing.further().forEach(algorithm -> lines.add(line(algorithm)));
@@ -126,7 +124,7 @@ final class SharedKeys {
         return slots.stream().collect(Collectors.toMap(VoterSlot::id, this::memberKey));
     }
 
-    /** Of a group that has a log, a voter without a key of its own lost it: that is told, and not only mended. */
+    /** Loads a voter's member key. If the log exists, a missing key was lost, so its replacement is reported. */
     private MemberKey memberKey(VoterSlot slot) {
         boolean lost = begun() && Files.notExists(slot.folder().memberKey());
         if (lost && cluster.isPresent()) {
@@ -159,13 +157,12 @@ final class SharedKeys {
     }
 
     /**
-     * Makes a new generation of the group's key, wrapped for every member. The voters must not run.
+     * Creates a new group key generation, wrapped for every member. The voters must be stopped.
      *
-     * @param lost members whose own key was lost or is in other hands: each gets a new one first
+     * @param lost members whose key was lost or compromised; each gets a new one first
      * @return the generation's name
-     * @throws LedgerException.Unavailable if nobody would be left who can open the earlier generations; nothing was
-     *     changed
-     * @throws RenewalBrokenOff if it failed after that
+     * @throws LedgerException.Unavailable if no member could still unwrap the earlier generations; nothing was changed
+     * @throws RenewalBrokenOff if it failed after that check
      */
     String renew(Set<String> lost) {
         Set<String> known = slots.stream().map(VoterSlot::id).collect(Collectors.toSet());
@@ -182,7 +179,7 @@ final class SharedKeys {
         try {
             for (VoterSlot slot : slots) {
                 if (lost.contains(slot.id())) {
-                    replaced.add(slot.id()); // first: the old one may be gone when the new one cannot be made
+                    replaced.add(slot.id()); // first: the old key may be deleted even if creating the new one fails
                     MemberKey.replace(slot.folder().memberKey(), slot.id());
                 }
             }
@@ -196,7 +193,7 @@ final class SharedKeys {
         return generation;
     }
 
-    /** With what the log signs; empty on a cluster's node that has yet to get it from the others. */
+    /** Returns the log signing keys; empty on a cluster node that has yet to fetch them. */
     Optional<LogKey> logKey() {
         return logKey;
     }
@@ -206,12 +203,12 @@ final class SharedKeys {
         return logKey.orElseGet(elsewhere);
     }
 
-    /** @param source asked for the log's key by whoever signs, if it is not here */
+    /** @param source called on the signing thread if the log key is missing locally */
     void elsewhere(Supplier<LogKey> source) {
         elsewhere = source;
     }
 
-    /** The public half of the Ed25519 key, also of one that is not here. */
+    /** Returns the Ed25519 public key, even if the private key is missing. */
     VerifierKey verifierKey() {
         return logKey.map(LogKey::verifierKey)
                 .orElseGet(() -> KeyFiles.main(data).present());
@@ -221,7 +218,7 @@ final class SharedKeys {
         return new SealedParts(() -> groupKeys, renewals::all);
     }
 
-    /** How this voter connects to its peers, and whom it lets in. */
+    /** Returns the voter's mutual TLS parameters. */
     Parameters tls(String voter) {
         return MemberTls.parameters(
                 memberKeys.get(voter), () -> cluster.map(NodeList::members).orElseGet(() -> local));
@@ -231,7 +228,7 @@ final class SharedKeys {
         return memberKeys.get(voter);
     }
 
-    /** From now on this node seals under a generation that the log has brought. */
+    /** Activates a group key generation received through the log. */
     synchronized void adopt(String voter, GroupKeys.Offer offer) {
         groupKeys = groupKeys.adopt(member(voter), offer);
     }
@@ -248,7 +245,7 @@ final class SharedKeys {
                 .orElseThrow();
     }
 
-    /** Whether the group has a log: from then on its keys are not made anew. */
+    /** Returns whether the group has a log, after which its keys are never regenerated. */
     private boolean begun() {
         return slots.stream().anyMatch(slot -> slot.folder().hasStore());
     }
@@ -286,7 +283,7 @@ final class SharedKeys {
                 : all;
     }
 
-    /** Opened once for all voters and starts: a PIN must not be tried more often than needed. */
+    /** Opens the token once for all voters and restarts, to minimise PIN attempts. */
     private TokenKey token(Signing.Token place) {
         token = Optional.of(token.orElseGet(() -> TokenKey.open(place, origin)));
         furtherLines.inToken(token.get(), place, begun());

@@ -5,17 +5,17 @@ import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Ledger;
 
 /**
- * The rule of {@link Ledger#published}. Witnesses that come late bring a checkpoint that is smaller than the bare one
- * shown meanwhile; whoever has seen that one would take the log for one that forgot entries.
+ * Implements {@link Ledger#published}. A late cosigned checkpoint can be smaller than one already published without
+ * cosignatures; publishing it would look like a rollback.
  */
 final class ShownCheckpoint {
 
     private Optional<Checkpoint> last = Optional.empty();
 
     /**
-     * @param newest what the log has signed last
-     * @param cosigned what witnesses have cosigned last, if anything
-     * @param size how many leaves this node has
+     * @param newest the log's latest checkpoint
+     * @param cosigned the latest cosigned checkpoint, if any
+     * @param size the local log size
      */
     synchronized Checkpoint of(Checkpoint newest, Optional<Checkpoint> cosigned, long size) {
         Checkpoint next = cosigned.filter(checkpoint ->

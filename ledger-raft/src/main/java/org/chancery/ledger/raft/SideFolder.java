@@ -12,13 +12,13 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.verify.Canonical;
 
-/** The files that one voter has of a side ledger. Its keys are the main ledger's. */
+/** One voter's files for a side ledger. It shares the main ledger's keys. */
 record SideFolder(VoterFolder voter, String name) {
 
-    /** Behind a ledger's name: the mark that it is a shard's. */
+    /** Suffix of the file that marks a ledger as a shard. */
     static final String SHARD = ".shard";
 
-    /** Those that this voter keeps. */
+    /** Lists the voter's side ledgers. */
     static List<SideFolder> of(VoterFolder voter) {
         Path all = voter.sides();
         if (!Files.isDirectory(all)) {
@@ -46,14 +46,14 @@ record SideFolder(VoterFolder voter, String name) {
     }
 
     /**
-     * A mark that this voter founds the group together with those named in it, so that it may vote with an empty folder.
-     * It stands beside the votes, as {@link VoterFolder#founding}.
+     * Marks that this voter bootstraps the group with the voters listed in the file, so it may vote with an empty
+     * directory. Stored with the Raft votes, like {@link VoterFolder#founding}.
      */
     private Path founding() {
         return voter.raft().resolve("founding." + name);
     }
 
-    /** With whom this voter founds the group; empty if it does not, or did once. */
+    /** Returns the initial voters; empty unless this voter is currently bootstrapping the group. */
     Optional<List<String>> founders() {
         return VoterFolder.read(founding())
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8).lines().toList());
@@ -63,7 +63,7 @@ record SideFolder(VoterFolder voter, String name) {
         VoterFolder.writeDurably(founding(), String.join("\n", founders).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The group has a leader: from now on an empty folder is one that was lost. */
+    /** Ends the bootstrap once the group has a leader. From then on, an empty directory means lost data. */
     void founded() {
         try {
             Files.deleteIfExists(founding());
@@ -72,12 +72,12 @@ record SideFolder(VoterFolder voter, String name) {
         }
     }
 
-    /** Beside the folder, and written before it: no crash leaves a shard that looks like a plain side ledger. */
+    /** Written before the ledger's directory, so a crash never leaves a shard that looks like a plain side ledger. */
     Path shardMark() {
         return voter.sides().resolve(name + SHARD);
     }
 
-    /** The leaf of the main ledger that added it as a shard; empty if it is none. */
+    /** Returns the main ledger leaf that created this shard; empty if it is not a shard. */
     Optional<Long> shardSince() {
         return VoterFolder.read(shardMark())
                 .map(bytes -> Canonical.number(new String(bytes, StandardCharsets.US_ASCII))

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the main ledger behind the one who applies it, on a thread of its own: begins each side ledger that an entry adds,
- * and holds each {@linkplain Anchor anchor} against this voter's own copy. So a leader in other hands can write what it
- * likes there, and every other member says so. A side ledger that cannot begin, or has no quorum, keeps no other one.
+ * Tails the main ledger on a background thread, starting each side ledger that an entry adds and verifying each
+ * {@linkplain Anchor anchor} against the local copy. Every member thus reports a false anchor written by a compromised
+ * leader. A side ledger that cannot start or has no quorum does not block the others.
  */
 final class SideFollowing implements AutoCloseable {
 
@@ -37,7 +37,7 @@ final class SideFollowing implements AutoCloseable {
     private static final long PACE_MILLIS = 200;
     private static final int AT_ONCE = 1_000;
 
-    /** Leaves that may be read again after a crash: the file need not be written for each. */
+    /** Leaves read between progress saves; they are reread after a crash. */
     private static final int READ_AGAIN = 4_096;
 
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -50,11 +50,11 @@ final class SideFollowing implements AutoCloseable {
     private final Sides sides;
     private final VoterFolder folder;
     private final Thread thread;
-    /** Ledgers that have yet to begin here. */
+    /** Ledgers not yet started on this voter. */
     private final List<Added> added = new ArrayList<>();
-    /** Anchors that were not held against this voter's copy yet. */
+    /** Anchors not yet verified against the local copy. */
     private final Deque<Placed> waiting = new ArrayDeque<>();
-    /** Ledgers that cannot go on at present, as logs; each is told of once. */
+    /** Origins of stalled ledgers, so that each is logged once. */
     private final Set<String> stuck = ConcurrentHashMap.newKeySet();
 
     private final Map<String, String> troubles = new ConcurrentHashMap<>();
@@ -71,7 +71,7 @@ final class SideFollowing implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("side-ledgers").start(this::run);
     }
 
-    /** Never interrupted: it reads files, which an interruption would close under everybody. */
+    /** Must never be interrupted, which would close files shared with other threads. */
     private void run() {
         while (pause()) {
             try {
@@ -108,7 +108,7 @@ final class SideFollowing implements AutoCloseable {
         } while (read());
     }
 
-    /** What the main ledger holds by now may have had this voter's votes before it lost them. */
+    /** Starts over after lost progress. This voter may have voted in any side ledger created so far. */
     private void beginAgain() {
         main.voter().catchUp(main.group(), LeafCopy.noLeaves(), PATIENCE);
         synchronized (this) {
@@ -119,9 +119,9 @@ final class SideFollowing implements AutoCloseable {
     }
 
     /**
-     * Reads some of what has come since. The rest is another call's: who closes this waits for one.
+     * Reads one batch of new entries, so that closing waits for at most one batch.
      *
-     * @return whether there was anything
+     * @return whether there were any
      */
     private synchronized boolean read() {
         long next = followed.orElseThrow().next();
@@ -150,7 +150,7 @@ final class SideFollowing implements AutoCloseable {
         }
     }
 
-    /** What still waits is read again after a crash. */
+    /** Saves the progress up to the first pending item, which is reread after a crash. */
     private void keep(Followed now) {
         long first = Stream.concat(
                         waiting.stream().map(Placed::leaf), added.stream().map(Added::leaf))
@@ -161,7 +161,9 @@ final class SideFollowing implements AutoCloseable {
         followed = Optional.of(now);
     }
 
-    /** Whoever leads can write anything: what no Raft group could begin with must not keep voters from starting. */
+    /**
+     * Validates the entry first: a leader can write anything, and an invalid group must not stop voters from starting.
+     */
     private void add(long leaf, Map<String, Object> told) {
         List<String> founders = told.get("voters") instanceof List<?> voters
                 ? voters.stream().map(String::valueOf).toList()
@@ -210,9 +212,9 @@ final class SideFollowing implements AutoCloseable {
     }
 
     /**
-     * Holds all anchors that wait against this voter's copies, those of each ledger in their order.
+     * Verifies the queued anchors against the local copies, in order per ledger.
      *
-     * @param held ledgers, as logs, whose copy does not reach its next anchor, and whose group cannot say how far it is
+     * @param held origins of ledgers whose copy is behind the next anchor and cannot catch up
      */
     private void check(Set<String> held) {
         for (Placed placed : waiting()) {
@@ -264,7 +266,7 @@ final class SideFollowing implements AutoCloseable {
 
     private synchronized void settle(Placed placed, Optional<LogStore> own) {
         if (!waiting.remove(placed)) {
-            return; // by somebody else, a moment ago
+            return; // already verified by another thread
         }
         Head head = placed.anchor().head();
         String log = placed.anchor().log();
@@ -290,22 +292,22 @@ final class SideFollowing implements AutoCloseable {
                 wrong.get());
     }
 
-    /** Whether this voter would found a ledger that is added now; one that only began again does once it knows how far. */
+    /** Returns whether this voter would bootstrap a newly added ledger; false after a reset until it has caught up. */
     boolean isOn() {
         return followed.isPresent();
     }
 
-    /** The newest anchor of a log that this member found to be right. */
+    /** Returns the latest anchor of the log that this member has verified. */
     Optional<Placed> anchor(String log) {
         return followed.map(now -> now.anchors().get(log));
     }
 
-    /** What was wrong with an anchor of this log. */
+    /** Returns the mismatch found in an anchor of this log, if any. */
     Optional<String> trouble(String log) {
         return Optional.ofNullable(troubles.get(log));
     }
 
-    /** What the main ledger does not tell yet, of ledgers of which this voter knows what it told last. */
+    /** Returns new anchors for the ledgers that have grown and have no unverified anchor. */
     List<Anchor> due() {
         try {
             turn();

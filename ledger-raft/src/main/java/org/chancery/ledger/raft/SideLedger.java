@@ -11,7 +11,7 @@ import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.Witnesses;
 
-/** A side ledger as one voter sees it. Nobody cosigns its checkpoints: the main ledger tells of them. */
+/** One voter's view of a side ledger. Its checkpoints are anchored in the main ledger rather than cosigned. */
 final class SideLedger extends VoterLedger {
 
     private final VoterSlot slot;
@@ -42,7 +42,7 @@ final class SideLedger extends VoterLedger {
         return super.append(entries, term);
     }
 
-    /** What comes in great numbers must not take the last room from cases. */
+    /** High-volume data must not use up the disk space that cases need. */
     private void requireRoom() {
         if (disk().isLow()) {
             throw new LedgerException.Unavailable(
@@ -57,7 +57,7 @@ final class SideLedger extends VoterLedger {
         return Witnesses.none();
     }
 
-    /** The members are those of the main ledger; who leads, and how far this one is, may differ. */
+    /** The peers are those of the main ledger; the leader and tree head may differ. */
     @Override
     public LedgerStatus status() {
         LedgerStatus main = group.status(slot, Optional.empty());
@@ -83,7 +83,7 @@ final class SideLedger extends VoterLedger {
                         .toList());
     }
 
-    /** It ends with its voter. */
+    /** Does nothing; the ledger is closed with its voter. */
     @Override
     public void close() {}
 }

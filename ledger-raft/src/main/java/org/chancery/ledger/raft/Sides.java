@@ -33,9 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a running voter has of the ledgers beside the main one: of each a store, a Raft group and checkpoints of its own.
- * Those that it has folders of are there from the start; others come while it runs. What of a side ledger is damaged keeps
- * the whole voter from running, as it does of the main one.
+ * A running voter's side ledgers, each with its own store, Raft group and checkpoints. Those on disk are opened at
+ * startup; others are added at runtime. As with the main ledger, damage to a side ledger stops the whole voter.
  */
 final class Sides implements AutoCloseable {
 
@@ -60,8 +59,8 @@ final class Sides implements AutoCloseable {
     private record Opened(SideFolder folder, LogStore store, CheckpointSigner signer, Voter.Part part) {}
 
     /**
-     * @param key of the main ledger, asked for each checkpoint
-     * @param witnesses of a shard, by its name
+     * @param key the main ledger's keys, read for each checkpoint
+     * @param witnesses a shard's witnesses, by shard name
      */
     Sides(
             VoterSlot slot,
@@ -77,9 +76,9 @@ final class Sides implements AutoCloseable {
     }
 
     /**
-     * Opens those of which this voter has a folder.
+     * Opens the side ledgers found on disk.
      *
-     * @param begun which groups have committed something already, and have a voter here that remembers its votes
+     * @param begun tests for groups that have committed entries and a local voter with a vote record
      */
     List<Voter.Part> reopen(Function<RaftGroupId, LeafCopy.Source> peers, Predicate<RaftGroupId> begun) {
         List<Voter.Part> parts = new ArrayList<>();
@@ -121,7 +120,7 @@ final class Sides implements AutoCloseable {
         }
     }
 
-    /** By whom the group votes at first, as far as this voter may say. */
+    /** Returns the group's initial configuration, as far as this voter may assume one. */
     private RaftGroup first(SideFolder folder, RaftGroupId group, Predicate<RaftGroupId> begun, long applied) {
         GroupMemory memory = new GroupMemory(slot.folder(), group);
         Optional<List<String>> founders = folder.founders();
@@ -133,10 +132,10 @@ final class Sides implements AutoCloseable {
     }
 
     /**
-     * Raft takes up every group in its storage. One whose ledger's folder is gone is put aside: this voter must learn of
-     * it anew.
+     * Moves away Raft groups whose ledger directory is missing, since Raft would load them. The voter must rediscover
+     * those ledgers.
      *
-     * @return whether there was any
+     * @return whether there were any
      */
     static boolean putLostAside(VoterFolder folder, Membership membership) {
         Set<String> known = Stream.concat(
@@ -164,7 +163,7 @@ final class Sides implements AutoCloseable {
         }
     }
 
-    /** From now on the voter runs, and follows what the main ledger says. */
+    /** Registers the open ledgers and starts tracking the main ledger. */
     void started(Voter voter, LedgerMember main, boolean inCluster) {
         ofCluster = inCluster;
         opened.values().forEach(side -> joined(voter, side));
@@ -180,14 +179,14 @@ final class Sides implements AutoCloseable {
         members.put(name, member);
     }
 
-    /** Which shard this is, from 1 on, in the order in which they were added: the same on every node. */
+    /** Returns the shard's ordinal by creation order, starting at 1; the same on every node. */
     private int rank(String name) {
         return (int) shards.values().stream()
                 .filter(leaf -> leaf <= shards.get(name))
                 .count();
     }
 
-    /** The ledger that is about to be opened is a shard's. One that is kept already stays what it is. */
+    /** Marks a ledger that is about to be opened as a shard. An open ledger is unchanged. */
     void markShard(String name, long leaf) {
         if (!opened.containsKey(name)) {
             shards.put(name, leaf);
@@ -205,17 +204,17 @@ final class Sides implements AutoCloseable {
                 .anyMatch(group.getMemberId().getGroupId()::equals);
     }
 
-    /** This voter's parts in shards. */
+    /** Returns this voter's shard replicas. */
     List<LedgerMember> shards() {
         return shards.keySet().stream().flatMap(name -> member(name).stream()).toList();
     }
 
-    /** Empty if it is no shard, or all voters run in this process. */
+    /** Returns a shard's leader balancer; empty for other ledgers and on a standalone node. */
     Optional<ShardLead> lead(String name) {
         return Optional.ofNullable(leads.get(name));
     }
 
-    /** A ledger that stands still must not go on showing a checkpoint under a key that has ended. */
+    /** Re-signs after a key change, so that an idle ledger does not keep a checkpoint under a retired key. */
     void followKeys() {
         List<VerifierKey> now = key.get().verifierKeys();
         if (!now.equals(signing)) {
@@ -225,14 +224,14 @@ final class Sides implements AutoCloseable {
     }
 
     /**
-     * Makes all that this voter needs to keep one more.
+     * Creates and opens a new side ledger.
      *
-     * @param founders by whom its group votes at first; empty if this voter has to learn that from the leader
+     * @param founders the initial voters; empty if this voter must learn them from the leader
      */
     void open(Voter voter, String name, Optional<List<String>> founders) {
         if (!opened.containsKey(name)) {
             SideFolder folder = new SideFolder(slot.folder(), name);
-            // first: with a folder and without votes it would be one that was lost
+            // first, because a directory without votes would look like lost data
             founders.ifPresentOrElse(folder::found, folder::founded);
             folder.create();
             open(folder, voter::peersOf, group -> true);
@@ -240,9 +239,9 @@ final class Sides implements AutoCloseable {
     }
 
     /**
-     * Takes part in one that is open.
+     * Joins the Raft group of an open ledger.
      *
-     * @throws IOException if Raft does not take it; to be tried again
+     * @throws IOException if Raft does not add the group; the caller should retry
      */
     void join(Voter voter, String name) throws IOException {
         if (members.containsKey(name)) {
@@ -256,7 +255,7 @@ final class Sides implements AutoCloseable {
                 membership.get().sideOrigin(name));
     }
 
-    /** What a crash must not found again is kept in mind. */
+    /** Ends the bootstrap of groups that have a leader, so that it is not repeated after a crash. */
     void founded() {
         members.forEach((name, member) -> {
             SideFolder folder = opened.get(name).folder();
@@ -270,7 +269,7 @@ final class Sides implements AutoCloseable {
         return membership.get().sideOrigin(name);
     }
 
-    /** Its verifier keys; none as long as this node has yet to get the log's keys. */
+    /** Returns the ledger's verifier keys; none while this node lacks the log's keys. */
     List<String> keys(String name) {
         try {
             return key.get().signingFor(origin(name)).verifierKeys().stream()
@@ -294,7 +293,7 @@ final class Sides implements AutoCloseable {
         return following.orElseThrow();
     }
 
-    /** Stops signing and following; the voter may end then. */
+    /** Stops signing and tracking, before the voter is closed. */
     void stop() {
         following.ifPresent(SideFollowing::close);
         leads.values().forEach(ShardLead::close);

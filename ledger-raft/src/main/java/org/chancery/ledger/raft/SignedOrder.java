@@ -18,15 +18,16 @@ import org.chancery.ledger.Voucher;
 import org.chancery.ledger.raft.ClusterFile.Place;
 
 /**
- * An order with the word of the two members at which it was proposed and confirmed. What a member signs names the log, the
- * order as a whole and the person; whoever confirms also signs the proposal's signature, so that it counts for no other.
+ * A membership change with the approvals of the two members on which it was proposed and confirmed. Each signature
+ * covers the log, the whole change and the person. The confirmation also covers the proposal's signature, which binds
+ * it to that proposal.
  */
 record SignedOrder(String origin, NodeOrder order, Voucher proposed, Voucher confirmed) {
 
     private static final String HEAD = "chancery node order v1";
     private static final int NAME_BYTES = 16;
 
-    /** The person's name in this order: it says nothing of who it is, and two orders cannot be linked by it. */
+    /** Returns the person's pseudonym, which does not name them and differs for each change. */
     static String name(NodeOrder order, String personId) {
         try {
             byte[] salt = MessageDigest.getInstance("SHA-256")
@@ -64,7 +65,7 @@ record SignedOrder(String origin, NodeOrder order, Voucher proposed, Voucher con
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** What speaks against those who signed it. */
+    /** Validates the two approvals. */
     Optional<Objection> objection(ClusterFile list) {
         if (proposed.by().equals(confirmed.by())) {
             return Optional.of(new Objection("same-person", Map.of()));
@@ -94,7 +95,7 @@ record SignedOrder(String origin, NodeOrder order, Voucher proposed, Voucher con
         }
     }
 
-    /** As {@link #read} takes it apart again. */
+    /** Returns the transition fields; the inverse of {@link #read}. */
     Map<String, Object> told() {
         return Map.of(
                 "list", String.valueOf(order.list()),
@@ -103,7 +104,7 @@ record SignedOrder(String origin, NodeOrder order, Voucher proposed, Voucher con
                 "confirmed", confirmed.told());
     }
 
-    /** @return empty if the transition lacks something */
+    /** @return empty if a field is missing or malformed */
     static Optional<SignedOrder> read(String origin, Map<String, Object> transition) {
         Optional<Voucher> proposed = voucher(transition.get("proposed"));
         Optional<Voucher> confirmed = voucher(transition.get("confirmed"));

@@ -5,7 +5,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.witness.LogView;
 
-/** A voter's store as the witnesses of the same process read it. */
+/** Exposes a voter's store to in-process witnesses. */
 record StoreView(LogStore store) implements LogView {
 
     private static final int AT_ONCE = 1_000;

@@ -26,26 +26,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins an election at once when a leader's process has ended. Time-outs must be long, since a leader that is silent may
- * only be busy; one whose machine says that nobody listens at its port is not. So when a heartbeat is overdue its followers
- * knock, and if a majority finds it gone, the one with the longest log stands, as after a hand-over (Ongaro 2014, 3.10).
+ * Starts an election immediately when the leader's process has exited. Election timeouts must be long because a silent
+ * leader may just be busy, but a refused connection is conclusive. When a heartbeat is overdue, followers probe the
+ * leader's port. If a majority is refused, the one with the longest log starts an election, as in a leadership transfer
+ * (Ongaro 2014, 3.10).
  *
- * <p>Whoever is wrong here costs an election and nothing else: votes are given by Raft's rules. A leader that is stopped,
- * cut off or without power refuses nothing, and is left to the time-outs.
+ * <p>A false positive costs only an election, since votes follow Raft's rules. A paused, partitioned or powered-off
+ * leader refuses nothing and is detected by the normal timeouts.
  */
 final class Succession implements AutoCloseable {
 
-    /** What followers ask each other under. */
+    /** The topic of requests between followers. */
     static final String TOPIC = "heir";
 
     private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
     private static final long PACE_MILLIS = 50;
     private static final Duration PATIENCE = Duration.ofMillis(250);
 
-    /** Of the shortest election time-out; heartbeats go out at half of it. */
+    /** Fraction of the minimum election timeout; heartbeats are sent at half of it. */
     private static final double OVERDUE = 0.6;
 
-    /** A follower that finds its leader gone, and where its log ends. */
+    /** A follower that sees its leader as down, with its last log entry. */
     private record Heir(RaftPeerId id, TermIndex last) {
         static final Comparator<Heir> PRECEDENCE = Comparator.comparing(Heir::last, Comparator.reverseOrder())
                 .thenComparing(heir -> heir.id().toString());
@@ -96,7 +97,7 @@ final class Succession implements AutoCloseable {
         }
     }
 
-    /** Empty unless this member follows a leader that is gone. */
+    /** Returns this member as a candidate if it is a follower whose leader is down. */
     private Optional<Heir> self(RaftServer.Division group) {
         RaftPeerId leader = group.getInfo().getLeaderId();
         if (leader == null
@@ -118,7 +119,7 @@ final class Succession implements AutoCloseable {
         return silent > OVERDUE * group.properties().minRpcTimeoutMs();
     }
 
-    /** Whether that machine says that nobody listens there. */
+    /** Returns whether a connection to the address is actively refused. */
     static boolean refuses(InetSocketAddress address) {
         try (Socket knock = new Socket()) {
             knock.connect(new InetSocketAddress(address.getHostString(), address.getPort()), (int) PATIENCE.toMillis());
@@ -148,7 +149,7 @@ final class Succession implements AutoCloseable {
                 .orElseGet(() -> new byte[0]);
     }
 
-    /** In the name of the leader that is gone; Raft refuses it if another term has begun meanwhile. */
+    /** Requests an election on behalf of the failed leader; Raft rejects it if a new term has started. */
     private static void stand(RaftServer.Division group, RaftPeerId leader, TermIndex last) throws IOException {
         if (last.getTerm() != group.getInfo().getCurrentTerm()) {
             return;

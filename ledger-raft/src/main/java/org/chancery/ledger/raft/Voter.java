@@ -44,12 +44,12 @@ import org.chancery.ledger.log.LogStore;
 /** A running member of the group: its Raft server and its store. */
 final class Voter implements AutoCloseable {
 
-    /** For a peer's answer from its state. */
+    /** Timeout for a query to a peer's state machine. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final int TRIES_AGAIN = 3;
 
-    /** For a new member to get all that the others have. */
+    /** Time allowed for a new member to catch up. */
     private static final Duration CONFIGURING = Duration.ofMinutes(10);
 
     private final String id;
@@ -61,18 +61,18 @@ final class Voter implements AutoCloseable {
     private final AtomicLong calls = new AtomicLong();
     private final SnapshotNotificationGuard snapshotGuard = new SnapshotNotificationGuard();
 
-    /** By group; those that Raft finds in its storage it asks for by itself. */
+    /** By group id. Raft looks up the groups it finds in its storage here. */
     private final Map<RaftGroupId, Part> parts = new ConcurrentHashMap<>();
 
     /**
-     * What a voter does in one group.
+     * The setup of one Raft group on this voter.
      *
-     * @param name of the group, for people
-     * @param group by whom it votes at first; nobody if this voter has to learn that from the leader
+     * @param name the group's display name
+     * @param group the initial voters; none if this voter must learn them from the leader
      */
     record Part(String name, RaftGroup group, StateMachine machine) {}
 
-    /** Makes the parts of a voter that is about to start, the ledger's first. */
+    /** Creates the groups of a starting voter, the main ledger's first. */
     @FunctionalInterface
     interface MachineRoom {
         List<Part> build(Function<RaftGroupId, LeafCopy.Source> peers);
@@ -100,12 +100,12 @@ final class Voter implements AutoCloseable {
                 .setGroup(begun.getFirst().group())
                 .setOption(RaftStorage.StartupOption.RECOVER)
                 .build();
-        // The configuration in Raft's storage may hold addresses of an earlier run; the first ones told are used.
+        // Raft's stored configuration may have stale addresses; the first ones registered win.
         server.getServerRpc().addRaftPeers(members.get().others(id));
         this.lines = new MemberLines(members, properties, tls);
     }
 
-    /** Its peers in a group, as their state machines answer. */
+    /** Returns a client for the peers' state machines in a group. */
     LeafCopy.Source peersOf(RaftGroupId group) {
         return new LeafCopy.Source() {
             @Override
@@ -158,7 +158,7 @@ final class Voter implements AutoCloseable {
         }
     }
 
-    /** Takes part in a group besides. One that Raft found in its storage is there already. */
+    /** Joins an additional group, unless Raft has already loaded it from storage. */
     void join(Part part) throws IOException {
         RaftGroupId group = part.group().getGroupId();
         parts.put(group, part);
@@ -168,7 +168,7 @@ final class Voter implements AutoCloseable {
                 return;
             }
         }
-        boolean anew = !Files.exists(storage(server.getProperties(), group)); // there if it failed the last time
+        boolean anew = !Files.exists(storage(server.getProperties(), group)); // exists if the previous attempt failed
         RaftClientReply reply = server.groupManagement(GroupManagementRequest.newAdd(
                 client, RaftPeerId.valueOf(id), calls.incrementAndGet(), part.group(), anew));
         if (!reply.isSuccess()) {
@@ -192,12 +192,12 @@ final class Voter implements AutoCloseable {
         return store;
     }
 
-    /** As it is now: of a cluster it may change while it runs. */
+    /** Returns the current membership, which can change at runtime in a cluster. */
     Membership membership() {
         return membership.get();
     }
 
-    /** The groups that it takes part in, by their names for people. */
+    /** Returns the joined groups by display name. */
     Map<String, RaftServer.Division> groups() {
         Map<String, RaftServer.Division> groups = new TreeMap<>();
         for (RaftGroupId group : server.getGroupIds()) {
@@ -217,8 +217,8 @@ final class Voter implements AutoCloseable {
     }
 
     /**
-     * Who votes at present on the main ledger or the keys of persons. Side ledgers have no say in whom members let in: a
-     * replaced node, which may be stolen, would stay until all of them are copied. All who vote in any can be asked.
+     * Returns the voters of the main ledger and subject key groups, and registers the peers of all groups. Side ledgers
+     * do not affect trust: a replaced, possibly stolen node would otherwise stay trusted until all of them were copied.
      */
     Set<String> voting() {
         Set<String> voting = new HashSet<>();
@@ -233,9 +233,9 @@ final class Voter implements AutoCloseable {
     }
 
     /**
-     * Has a group vote from now on by these peers; one that is new gets what the others have first. This member must lead.
+     * Changes a group's voters, after any new one has caught up. This member must be the leader.
      *
-     * @throws IOException if it did not come to that, for instance because a new one does not answer
+     * @throws IOException if the change failed, for example because a new voter does not respond
      */
     void configure(RaftGroupId group, List<RaftPeer> peers) throws IOException, InterruptedException {
         SetConfigurationRequest request =
@@ -267,7 +267,7 @@ final class Voter implements AutoCloseable {
         }
     }
 
-    /** Submits to this member itself; it answers with an error if it does not lead. */
+    /** Submits to the local Raft server, which replies with an error if it is not the leader. */
     CompletableFuture<RaftClientReply> submit(RaftGroupId group, ByteString message, RaftClientRequest.Type type)
             throws IOException {
         return server.submitClientRequestAsync(RaftClientRequest.newBuilder()
@@ -281,10 +281,10 @@ final class Voter implements AutoCloseable {
     }
 
     /**
-     * Waits until this member's state in a group includes all that was committed when the call began.
+     * Waits until this member has applied everything the group committed before the call.
      *
-     * @param question that the state machine answers with whatever it likes
-     * @throws LedgerException.NoQuorum if the group cannot tell how far it is
+     * @param question any query that the state machine accepts; the response is ignored
+     * @throws LedgerException.NoQuorum if the group cannot confirm its commit index
      */
     void catchUp(RaftGroupId group, ByteString question, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -314,7 +314,7 @@ final class Voter implements AutoCloseable {
         return ask(membership().personsGroup(), peer, request);
     }
 
-    /** Reads from another member's state, whatever its role. One that has just been started is asked again. */
+    /** Queries a peer's state, whatever its role. Retries, since the peer may have just started. */
     private ByteString ask(RaftGroupId group, RaftPeerId peer, ByteString request) throws IOException {
         for (int tries = 1; ; tries++) {
             try {

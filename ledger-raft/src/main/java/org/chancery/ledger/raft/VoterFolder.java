@@ -11,26 +11,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The files of one voter. Everything in it may be read by its owner only, where the file system knows owners.
+ * The files of one voter. All are owner-only on file systems that support it.
  *
  * @param root {@code data/voter-N}
  */
 record VoterFolder(Path root) {
 
-    /** Raft's own log and votes; purged as the store takes over. */
+    /** Raft's log and votes; the log is purged once the store has its entries. */
     Path raft() {
         return root.resolve("raft");
     }
 
     /**
-     * A mark that this voter founds its cluster together with the others, so that it may vote with an empty folder.
-     * It stands beside the votes: who moves these away moves it away, too, and then learns of the group from its leader.
+     * Marks that this voter is bootstrapping its cluster, so it may vote with an empty directory. It is stored with the
+     * Raft votes, so moving those away removes it too, and the voter then learns the group from the leader.
      */
     Path founding() {
         return raft().resolve("founding");
     }
 
-    /** The cluster's groups have leaders: from now on an empty folder is one that was lost. */
+    /** Ends the bootstrap once the groups have leaders. From then on, an empty directory means lost data. */
     void founded() {
         try {
             Files.deleteIfExists(founding());
@@ -44,22 +44,22 @@ record VoterFolder(Path root) {
         return root.resolve("store");
     }
 
-    /** Whether a store was ever opened here. */
+    /** Returns whether a store was ever opened here. */
     boolean hasStore() {
         return Files.exists(store().resolve("journal"));
     }
 
-    /** The ledgers beside the main one, a folder for each, see {@link SideFolder}. */
+    /** The side ledgers, one directory each; see {@link SideFolder}. */
     Path sides() {
         return root.resolve("sides");
     }
 
-    /** Where groups go that this voter has left. */
+    /** The directory for Raft groups that this voter has left. */
     Path removedGroups() {
         return root.resolve("removed");
     }
 
-    /** How far this voter has followed what the main ledger says of the others, see {@link Followed}. */
+    /** The side ledger tracking progress; see {@link Followed}. */
     Path followed() {
         return sides().resolve("main.followed");
     }
@@ -76,12 +76,12 @@ record VoterFolder(Path root) {
         return root.resolve("keys");
     }
 
-    /** A key of the log, in the file of this name. */
+    /** The log key file with this name. */
     Path logKey(String file) {
         return keys().resolve(file);
     }
 
-    /** Which entries of the log are about its keys. */
+    /** The index of the log's key entries. */
     Path keyEntries() {
         return root.resolve("key-entries");
     }
@@ -98,7 +98,7 @@ record VoterFolder(Path root) {
         return root.resolve("persons");
     }
 
-    /** Snapshot of the keys of persons. */
+    /** Snapshot of the subject keys. */
     Path personKeys() {
         return persons().resolve("keys");
     }
@@ -111,12 +111,12 @@ record VoterFolder(Path root) {
         return root.resolve("checkpoint");
     }
 
-    /** Creates what is missing. */
+    /** Creates any missing directories. */
     void create() {
         createOwnerOnly(root, raft(), store(), keys(), persons(), sides());
     }
 
-    /** Creates what is missing of these folders, each in the one before or in one that is there. */
+    /** Creates the directories if missing and makes them owner-only. List parents before children. */
     static void createOwnerOnly(Path... folders) {
         try {
             for (Path folder : folders) {
@@ -128,7 +128,7 @@ record VoterFolder(Path root) {
         }
     }
 
-    /** Closes files that others wrote with the usual rights, so that copies of them are closed, too. */
+    /** Restricts files written with default permissions, so that copies of them are restricted too. */
     static void closeFiles(Path folder) {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
@@ -147,17 +147,17 @@ record VoterFolder(Path root) {
         }
     }
 
-    /** Replaces a small file as a whole; a reader sees the old or the new one. Its owner alone may read it. */
+    /** Atomically replaces a small owner-only file. */
     static void write(Path file, byte[] content) {
         write(file, content, false);
     }
 
-    /** As {@link #write}, and on the disk when it returns. */
+    /** Like {@link #write}, and durable on return. */
     static void writeDurably(Path file, byte[] content) {
         write(file, content, true);
     }
 
-    /** As {@link #writeDurably}, but for everybody to read. */
+    /** Like {@link #writeDurably}, but world-readable. */
     static void writePublic(Path file, byte[] content) {
         writeDurably(file, content);
         try {

@@ -23,8 +23,8 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 
 /**
- * A ledger as one voter of this process sees it. It stays the same object when the voter is stopped and started;
- * while the voter is stopped, everything but {@link #status} says so.
+ * One local voter's view of a ledger. The instance survives voter restarts; while the voter is stopped, access to the
+ * log fails but {@link #status} still works.
  */
 class VoterLedger implements Ledger {
 
@@ -39,7 +39,7 @@ class VoterLedger implements Ledger {
     private final ShownCheckpoint shown = new ShownCheckpoint();
     private final SideLedgers sides;
 
-    /** The main one. */
+    /** Creates the view of the main ledger. */
     VoterLedger(VoterSlot slot, LocalGroup group) {
         this(slot, slot.delivery(), group, new VoterSides(slot, group));
     }
@@ -52,7 +52,7 @@ class VoterLedger implements Ledger {
         this.sides = sides;
     }
 
-    /** This voter's part in it; throws a {@link org.chancery.ledger.LedgerException} while it has none. */
+    /** Returns this voter's replica, or throws a {@link org.chancery.ledger.LedgerException} if it is unavailable. */
     LedgerMember member() {
         return slot.required().main();
     }
@@ -74,7 +74,7 @@ class VoterLedger implements Ledger {
                 .flatMap(running -> ownTerm());
     }
 
-    /** A voter that is just being stopped may not append; that is no error of the one who asks. */
+    /** Treats a stopping voter as not writable rather than as an error. */
     private Optional<Long> ownTerm() {
         try {
             return appending.writableTerm(member());
@@ -158,7 +158,7 @@ class VoterLedger implements Ledger {
         return Receipts.of(member.store(), index, covering);
     }
 
-    /** Waits for witnesses only while one of them answers. */
+    /** Waits for cosignatures only if at least one witness is responding. */
     private Optional<Checkpoint> cosigned(long size) {
         boolean anybody = witnesses().status().stream()
                 .anyMatch(witness -> witness.trouble().isEmpty());

@@ -15,18 +15,18 @@ import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.log.Receipts;
 import org.chancery.ledger.raft.Followed.Placed;
 
-/** The side ledgers through one voter, whether it runs or not. */
+/** Provides the side ledgers of one voter, across restarts of that voter. */
 final class VoterSides implements SideLedgers {
 
-    /** Members are asked under it whether they would begin a side ledger that is added now. */
+    /** Topic for checking whether a member can create a side ledger now. */
     private static final String TOPIC = "side-ledgers";
 
-    /** The same of a shard, which a version that knows only side ledgers would take for one of those. */
+    /** Separate topic for shards, which an older version would treat as plain side ledgers. */
     private static final String SHARDS = "shards";
 
     private static final Duration SHORTLY = Duration.ofSeconds(1);
 
-    /** Where every member has to answer, also one that is busy. */
+    /** Longer, because every member must respond, even a busy one. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final VoterSlot slot;
@@ -112,7 +112,7 @@ final class VoterSides implements SideLedgers {
         return members.peers().stream().map(peer -> peer.getId().toString()).toList();
     }
 
-    /** One of an earlier version does not know the question. */
+    /** Returns false for an older version, which has no handler for the topic. */
     private boolean canBegin(String voter, String topic, Duration patience) {
         try {
             return voter.equals(slot.id())

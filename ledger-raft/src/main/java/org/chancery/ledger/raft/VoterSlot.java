@@ -10,7 +10,7 @@ import org.chancery.ledger.verify.Rfc6962;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A voter's place in this process, whether it runs at present or not. */
+/** Holds a local voter's state across restarts, whether or not it is running. */
 final class VoterSlot {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterSlot.class);
@@ -49,7 +49,7 @@ final class VoterSlot {
         return delivery;
     }
 
-    /** Of a side ledger. */
+    /** Returns the dispatcher of a side ledger. */
     LeafDelivery delivery(String side) {
         return sides.computeIfAbsent(side, first -> new LeafDelivery());
     }
@@ -62,18 +62,18 @@ final class VoterSlot {
         return running;
     }
 
-    /** Why it does not run although it should; empty if it was stopped on purpose. */
+    /** Returns the error that keeps the voter from running; empty if it was stopped deliberately. */
     Optional<LedgerException> refusal() {
         return refusal;
     }
 
-    /** @throws LedgerException if it does not run, with the reason */
+    /** @throws LedgerException with the reason, if the voter is not running */
     RunningVoter required() {
         return running.orElseThrow(
                 () -> refusal.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped", null)));
     }
 
-    /** @throws LedgerException if it has no part in this side ledger at present */
+    /** @throws LedgerException if the voter currently has no replica of this side ledger */
     LedgerMember required(String side) {
         return required()
                 .sides()
@@ -83,7 +83,7 @@ final class VoterSlot {
     }
 
     /**
-     * Size and root as last known: a voter that cannot read its store any more keeps the last ones.
+     * Returns the tree head, or the last known one if the store is unreadable.
      *
      * @param side empty for the main ledger
      */
@@ -97,7 +97,7 @@ final class VoterSlot {
         return lastHeads.getOrDefault(side, EMPTY);
     }
 
-    /** @throws LedgerException for the first store of any ledger that is not sound */
+    /** @throws LedgerException for the first damaged store of any ledger */
     void verifyStores() {
         RunningVoter voter = required();
         voter.main().store().verifyWhole();

@@ -17,14 +17,14 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.witness.GroupWitnesses;
 
 /**
- * Puts a voter together: what it still has of its group decides how it joins.
+ * Assembles and starts a voter. Its remaining Raft state determines how it joins each group.
  *
- * @param members who votes, asked whenever it matters
- * @param nodes those of the cluster; empty if all voters run in this process
+ * @param members supplies the current voters
+ * @param nodes the cluster's nodes; empty if all voters run in this process
  */
 record VoterStart(VoterSlot slot, Supplier<Membership> members, RaftSettings settings, Optional<NodeList> nodes) {
 
-    /** @param begun which groups have committed something already, and have a voter here that remembers its votes */
+    /** @param begun tests for groups that have committed entries and a local voter with a vote record */
     RunningVoter run(
             LogStore store, Predicate<RaftGroupId> begun, SharedKeys keys, GroupWitnesses cosigning, Clock clock) {
         try {
@@ -54,7 +54,7 @@ record VoterStart(VoterSlot slot, Supplier<Membership> members, RaftSettings set
         beginFollowing(membership, newcomer, begun.test(ledger.group()));
         Set<String> voting = new HashSet<>(ledger.voting());
         voting.addAll(keysOfPersons.voting());
-        nodes.ifPresent(list -> list.voting(voting)); // before it listens: whom it lets in depends on that
+        nodes.ifPresent(list -> list.voting(voting)); // before listening, since it determines the trusted peers
         slot.questions().nodes().begin(store);
         CheckpointSigner signer = new CheckpointSigner(
                 keys::signing,
@@ -101,7 +101,9 @@ record VoterStart(VoterSlot slot, Supplier<Membership> members, RaftSettings set
         sides.close();
     }
 
-    /** Who lost what it had must not found again what it founded once, see {@link Followed#before}. */
+    /**
+     * Resets the progress after data loss, so that no side ledger is bootstrapped twice; see {@link Followed#before}.
+     */
     private void beginFollowing(Membership membership, boolean newcomer, boolean begun) {
         VoterFolder folder = slot.folder();
         Set<String> kept = SideFolder.of(folder).stream().map(SideFolder::name).collect(Collectors.toSet());
@@ -118,7 +120,7 @@ record VoterStart(VoterSlot slot, Supplier<Membership> members, RaftSettings set
         followed.ifPresent(known -> known.keeping(kept).write(folder)); // before it votes there
     }
 
-    /** Raft's own words about it name no port. */
+    /** Checks the port first, because Raft's own error does not name it. */
     private static void requireFree(InetSocketAddress address) {
         if (!Loopback.free(address.getHostString(), address.getPort())) {
             throw new LedgerException.Unavailable(

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.chancery.ledger.Hash;
 
-/** Values that have exactly one written form here; every other form of the same value is refused. */
+/** Parses values in their canonical text form and rejects every other form. */
 public final class Canonical {
 
     private static final Pattern NUMBER = Pattern.compile("0|[1-9][0-9]{0,17}");
@@ -34,7 +34,7 @@ public final class Canonical {
         return base64(text).filter(bytes -> bytes.length == Hash.LENGTH).map(Hash::new);
     }
 
-    /** UTC, ISO 8601, as {@link Instant#toString} writes it, of the years 0000 to 9999, which have no sign. */
+    /** ISO 8601 UTC as written by {@link Instant#toString}, limited to the unsigned years 0000 to 9999. */
     public static Optional<Instant> instant(String text) {
         try {
             Instant instant = Instant.parse(text);

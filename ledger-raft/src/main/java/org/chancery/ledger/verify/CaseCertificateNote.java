@@ -20,27 +20,27 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.Sealing;
 
 /**
- * The certificate of a case that has ended, as one witness signs it: a C2SP signed-note under the key of its statements
- * of lawfulness, whose type says the algorithm.
+ * One witness's certificate for an ended case: a C2SP signed-note under its conformance key, whose type determines the
+ * algorithm.
  *
  * <pre>
  * chancery case certificate v1
- * time 2026-11-24T01:02:03.456Z          when, UTC, ISO 8601
- * {"case":"Jx0…Q","deviations":[],…}     what it states: canonical JSON (RFC 8785) on one line
+ * time 2026-11-24T01:02:03.456Z          signing time, UTC, ISO 8601
+ * {"case":"Jx0…Q","deviations":[],…}     the statement: canonical JSON (RFC 8785) on one line
  *
  * — court.example/witness/lawfulness AbC…
  * </pre>
  *
- * <p>The JSON says {@code origin}, {@code size} and {@code root} of the tree up to which the case was judged, its
- * pseudonym, {@code process}, {@code version} and {@code model} (hash), its {@code first} and {@code last} entry,
- * {@code steps}, when it {@code ended}, the {@code verdict} ({@code followed}, {@code recorded}, {@code deviated},
- * {@code not-judged}) and the findings behind it: {@code deviations}, {@code recorded} (left out if there are none) and
- * {@code notJudged}, each with {@code leaf}, {@code step}, {@code element}, {@code code}, {@code details} and its
- * {@code reason} in English.
+ * <p>The JSON holds the {@code origin}, {@code size} and {@code root} of the checked tree, the case's pseudonym,
+ * {@code process}, {@code version} and {@code model} (hash), its {@code first} and {@code last} entry, {@code steps},
+ * when it {@code ended}, and the {@code verdict} ({@code followed}, {@code recorded}, {@code deviated},
+ * {@code not-judged}). The findings are in {@code deviations}, {@code recorded} (omitted if empty) and
+ * {@code notJudged}, each with {@code leaf}, {@code step}, {@code element}, {@code code}, {@code details} and an
+ * English {@code reason}.
  *
- * <p>A {@code .certificate} file holds those of several witnesses, one after the other, with an empty line between.
+ * <p>A {@code .certificate} file holds the certificates of several witnesses, separated by empty lines.
  *
- * @param facts all that the JSON says but for the tree it speaks for
+ * @param facts all JSON fields except the tree's size and root
  */
 public record CaseCertificateNote(
         Head head,
@@ -54,13 +54,13 @@ public record CaseCertificateNote(
         Map<String, Object> facts,
         SignedNote note) {
 
-    /** Kind of the findings of what the model does not allow. */
+    /** The kind of findings that violate the model. */
     public static final String DEVIATIONS = "deviations";
 
     private static final String RECORDED = "recorded";
     private static final String NOT_JUDGED = "notJudged";
 
-    /** What every certificate, and so every file of them, begins with. */
+    /** The first line of every certificate and certificate file. */
     private static final String FIRST_LINE = "chancery case certificate v1";
 
     private static final String BETWEEN = "\n\n" + FIRST_LINE + "\n";
@@ -72,9 +72,9 @@ public record CaseCertificateNote(
      * One finding.
      *
      * @param kind {@code deviations}, {@code recorded} or {@code notJudged}
-     * @param step number of the transition within the entry, from 0; -1 if it is about the entry as a whole
-     * @param details those of the finding's {@code details} that are texts
-     * @param reason in English, as it was signed
+     * @param step zero-based index of the transition in the entry; -1 for the entry as a whole
+     * @param details the finding's string-valued {@code details}
+     * @param reason the signed English text
      */
     public record Place(
             String kind,
@@ -88,7 +88,7 @@ public record CaseCertificateNote(
             details = Map.copyOf(details);
         }
 
-        /** Where it stands, as recordings name it. */
+        /** Returns the key by which a recorded deviation refers to this finding. */
         private List<String> place() {
             return List.of(String.valueOf(leaf), element, code);
         }
@@ -103,18 +103,18 @@ public record CaseCertificateNote(
         return FIRST_LINE + "\ntime " + at + "\n" + json + "\n";
     }
 
-    /** Whether a file claims to hold certificates. */
+    /** Returns whether a file starts with the certificate header. */
     static boolean begins(byte[] file) {
         byte[] head = (FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8);
         return file.length >= head.length && Arrays.equals(file, 0, head.length, head, 0, head.length);
     }
 
-    /** A file of certificates. */
+    /** Renders a certificate file. */
     public static String file(List<CaseCertificateNote> notes) {
         return String.join("\n", notes.stream().map(one -> one.note().render()).toList());
     }
 
-    /** Reads a file of certificates, which has one form only; says nothing about signatures yet. */
+    /** Parses a certificate file in canonical form, without verifying signatures. */
     public static List<CaseCertificateNote> parseFile(byte[] file) throws MalformedTextException {
         if (file.length > MAX_BYTES) {
             throw new MalformedTextException(1, Flaw.TOO_LONG);
@@ -139,7 +139,7 @@ public record CaseCertificateNote(
         return notes;
     }
 
-    /** Reads one certificate; says nothing about its signature yet. */
+    /** Parses one certificate, without verifying its signature. */
     public static CaseCertificateNote parse(String text) throws MalformedTextException {
         SignedNote note = SignedNote.parse(text);
         List<String> lines = note.text().lines().toList();
@@ -155,12 +155,12 @@ public record CaseCertificateNote(
                     .filter(CaseCertificateNote::isText)
                     .orElseThrow();
             return of(at, json, note);
-        } catch (RuntimeException e) { // whatever stands where something else should
+        } catch (RuntimeException e) { // any missing or mistyped field
             throw new MalformedTextException(3, Flaw.NOT_A_CERTIFICATE);
         }
     }
 
-    /** Whether every text in it has bytes: half a surrogate pair has none, and each verifier would hash it otherwise. */
+    /** Returns whether all strings are encodable in UTF-8. Verifiers would hash a lone surrogate differently. */
     private static boolean isText(Object value) {
         return switch (value) {
             case String text -> StandardCharsets.UTF_8.newEncoder().canEncode(text);
@@ -217,7 +217,7 @@ public record CaseCertificateNote(
                 text(one, "reason"));
     }
 
-    /** Whether a finding is about an entry and none of its transitions. */
+    /** Returns whether a finding concerns a whole entry rather than one transition. */
     private static boolean whole(Map<String, Object> finding) {
         return new JsonText.Number("-1").equals(finding.get("step"));
     }
@@ -236,13 +236,13 @@ public record CaseCertificateNote(
         return facts.get("model") instanceof String hash ? hash : "";
     }
 
-    /** Whether the key, and nobody else, signed it. */
+    /** Returns whether this key is the sole signer. */
     public boolean signedBy(VerifierKey key) {
         return note.signatures().size() == 1
                 && key.verifies(note, note.signatures().getFirst());
     }
 
-    /** Whether it says of the case what this statement says, though perhaps for another tree. */
+    /** Returns whether the statement has the same facts, possibly for another tree head. */
     public boolean says(String json) {
         return JsonText.object(json)
                 .map(CaseCertificateNote::facts)
@@ -250,14 +250,14 @@ public record CaseCertificateNote(
                 .isPresent();
     }
 
-    /** Index of the case's first entry; empty if it does not say. */
+    /** Returns the index of the case's first entry, if stated. */
     public OptionalLong first() {
         return facts.get("first") instanceof JsonText.Number first
                 ? Canonical.number(first.written())
                 : OptionalLong.empty();
     }
 
-    /** Where the case begins and under which model, to be compared with what another certificate says of that. */
+    /** Returns the case's start and model, for comparison with another certificate. */
     public Object about() {
         Map<String, Object> about = new TreeMap<>(facts);
         about.keySet().retainAll(List.of("case", "first", "process", "version", "model"));
@@ -265,9 +265,8 @@ public record CaseCertificateNote(
     }
 
     /**
-     * Whether it says that the case may be sealed, although its own findings say otherwise: only a case in which nothing
-     * was found followed its model, and only one whose every deviation is recorded, with nothing that could not be
-     * judged, is recorded.
+     * Returns whether the verdict allows certification although the findings do not. {@code followed} requires no
+     * findings; {@code recorded} requires every deviation to be recorded and nothing to be unchecked.
      */
     public boolean contradictsItself() {
         List<Place> deviations = of(DEVIATIONS);
@@ -279,8 +278,8 @@ public record CaseCertificateNote(
     }
 
     /**
-     * Whether each is recorded: a recording names it by its place and, since there are marks, by its mark. There may be
-     * as many of both as a file can hold.
+     * Returns whether every deviation is recorded, matching by location and, where present, by fingerprint. Uses an
+     * index, since both lists can be very long.
      */
     private boolean areRecorded(List<Place> deviations) {
         Map<List<String>, Set<String>> marks = new HashMap<>();
@@ -305,7 +304,7 @@ public record CaseCertificateNote(
         return findings.stream().filter(one -> one.kind().equals(kind)).toList();
     }
 
-    /** Whether this entry of the log, as it is hashed, tells of the case: as a whole, or in one of its transitions. */
+    /** Returns whether the entry's public part concerns this case, as a whole or in any transition. */
     public boolean isAbout(byte[] entry) {
         return record(entry)
                 .filter(record -> caseName.equals(record.get("case"))
@@ -316,7 +315,7 @@ public record CaseCertificateNote(
                 .isPresent();
     }
 
-    /** Whether this entry of the log, as it is hashed, tells of the case as a whole, and so of no other one. */
+    /** Returns whether the entry's public part concerns this case as a whole, and thus no other. */
     public boolean isOnlyAbout(byte[] entry) {
         return record(entry)
                 .filter(record -> caseName.equals(record.get("case")))

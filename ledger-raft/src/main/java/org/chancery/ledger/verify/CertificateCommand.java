@@ -8,8 +8,8 @@ import org.chancery.ledger.verify.CertificateVerifier.Certificate;
 import org.chancery.ledger.verify.CertificateVerifier.Outcome;
 
 /**
- * What {@code verify} says of a file of case certificates: which witnesses signed it, what each states, and whether that
- * seals the case. Only a file that proves a case sealed is valid; a genuine one that does not is told as such.
+ * Implements {@code verify} for a certificate file: prints the signing witnesses, their verdicts and whether the case
+ * is certified. Only a file that certifies the case is valid; an authentic one that does not is reported as such.
  */
 final class CertificateCommand {
 
@@ -24,8 +24,8 @@ final class CertificateCommand {
     }
 
     /**
-     * @param model the model under which the case ran, for the names of its elements; may be none
-     * @return whether the file is genuine and its case is sealed
+     * @param model the case's model, for element names; optional
+     * @return whether the file is authentic and certifies its case
      */
     boolean check(byte[] file, SealPolicy policy, ModelNames model) {
         return switch (new CertificateVerifier(policy).verify(file)) {
@@ -65,7 +65,7 @@ final class CertificateCommand {
         return sealing.isSealed();
     }
 
-    /** A model that is not the one under which the case ran names nothing. */
+    /** Prints the findings. Element names are used only if the model's hash matches. */
     private void findings(Outcome.Genuine genuine, ModelNames model) {
         boolean same = genuine.certificates().stream()
                 .allMatch(one -> one.note().modelHash().equals(model.sha256()));
@@ -83,7 +83,7 @@ final class CertificateCommand {
                                 Words.harmless(terms.say(place).replace('\n', ' ')))));
     }
 
-    /** Where the policy is kept beside a node. */
+    /** Returns the location of a node's certification policy. */
     static Path defaultPolicy() {
         return Path.of("data", "sealing.policy");
     }

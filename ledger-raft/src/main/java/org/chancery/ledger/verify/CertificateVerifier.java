@@ -8,8 +8,8 @@ import java.util.Set;
 import org.chancery.ledger.Sealing;
 
 /**
- * Checks a file of certificates of a case ({@link CaseCertificateNote}) without a server, against a sealing policy: whose
- * they are, that they are about one case, and whether they seal it.
+ * Verifies a case's certificate file ({@link CaseCertificateNote}) offline against a certification policy: the signers,
+ * that all concern one case, and whether they certify it.
  */
 public final class CertificateVerifier {
 
@@ -19,34 +19,34 @@ public final class CertificateVerifier {
         this.policy = policy;
     }
 
-    /** What became of the check. */
+    /** The result of the verification. */
     public sealed interface Outcome {
 
         /**
-         * Every certificate was signed by a judge of the policy.
+         * Every certificate was signed by a witness in the policy.
          *
-         * @param certificates in the order of the file
-         * @param last index of the case's last entry, as the newest of them has it
-         * @param sealing what they come to; the case is sealed, or it is not
+         * @param certificates in file order
+         * @param last index of the case's last entry, according to the latest certificate
+         * @param sealing the resulting status, which may or may not be certified
          */
         record Genuine(List<Certificate> certificates, long last, Sealing sealing) implements Outcome {}
 
-        /** A certificate is not as the judge of this name made it. */
+        /** A certificate was altered after this witness signed it. */
         record Altered(String signer) implements Outcome {}
 
-        /** A certificate was signed by nobody of the policy, or is about another log. */
+        /** A certificate's signer is not in the policy, or it concerns another log. */
         record UnknownSigner(String name) implements Outcome {}
 
-        /** They are not about one case and its one history, or one judge stands here twice. */
+        /** The certificates concern different cases or histories, or a witness appears twice. */
         record Mixed() implements Outcome {}
 
         record Malformed(int line, Flaw why) implements Outcome {}
     }
 
-    /** @param judge its name in the policy */
+    /** @param judge the signer's name in the policy */
     public record Certificate(String judge, CaseCertificateNote note) {}
 
-    /** A file that holds one certificate which nobody of the policy signed is refused as a whole. */
+    /** Verifies the file. One certificate from a signer outside the policy invalidates it all. */
     public Outcome verify(byte[] file) {
         List<CaseCertificateNote> notes;
         try {
@@ -77,7 +77,7 @@ public final class CertificateVerifier {
                 : new Outcome.Mixed();
     }
 
-    /** What a judge signed about another log is genuine, but nobody's word on this one. */
+    /** A known witness's authentic certificate for another log counts as unknown, not as altered. */
     private Outcome stranger(CaseCertificateNote certificate) {
         SignedNote.Signature line = certificate.note().signatures().getFirst();
         boolean known = policy.judges().values().stream().anyMatch(key -> key.made(line));

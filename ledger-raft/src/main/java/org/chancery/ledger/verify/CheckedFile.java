@@ -6,20 +6,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One of several files that were given together, each held against all others.
+ * The verdict on one of several files that are cross-checked against each other.
  *
- * @param alone what a check of it by itself found
- * @param verdict the same in the light of the others
+ * @param alone the verdict on the file by itself
+ * @param verdict the verdict given the other files
  */
 record CheckedFile(Path name, byte[] bytes, Verdict alone, Verdict verdict) {
 
-    /** A file as it was read. */
+    /** A file's name and content. */
     record Read(Path name, byte[] bytes) {}
 
-    /**
-     * The one that the answer is about. Whoever names several files wants to know whether all hold: the answer is about
-     * one that does not, if there is any, whatever their order; else about the first.
-     */
+    /** Verifies the files and returns the one to report: a failing one if there is any, otherwise the first. */
     static CheckedFile of(List<Read> files, ReceiptVerifier verifier) {
         List<Verdict> alone =
                 files.stream().map(file -> verifier.verify(file.bytes())).toList();
@@ -32,7 +29,7 @@ record CheckedFile(Path name, byte[] bytes, Verdict alone, Verdict verdict) {
                 .orElseThrow();
     }
 
-    /** Of a page all of them, with what they say of other cases: that is as true of a receipt of one of those. */
+    /** Returns the proven records. All of a page's count, since they may also update other cases. */
     private static Stream<Verdict.Valid> records(Verdict verdict) {
         return switch (verdict) {
             case Verdict.Valid valid -> Stream.of(valid);

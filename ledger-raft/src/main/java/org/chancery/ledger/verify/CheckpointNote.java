@@ -22,7 +22,7 @@ public record CheckpointNote(String origin, Head head, Instant signedAt, SignedN
         return origin + "\n" + head.size() + "\n" + head.root().base64() + "\n" + TIME + signedAt + "\n";
     }
 
-    /** Reads a checkpoint; says nothing about its signatures yet. */
+    /** Parses a checkpoint, without verifying its signatures. */
     public static CheckpointNote parse(String text) throws MalformedTextException {
         SignedNote note = SignedNote.parse(text);
         CheckpointText checkpoint = CheckpointText.of(note);
@@ -36,12 +36,12 @@ public record CheckpointNote(String origin, Head head, Instant signedAt, SignedN
         return new CheckpointNote(checkpoint.origin(), checkpoint.head(), signedAt, note);
     }
 
-    /** Whether the log of this key signed it: C2SP wants the key's name to be the origin. */
+    /** Returns whether the key signed it. C2SP requires the key's name to be the origin. */
     public boolean signedBy(VerifierKey key) {
         return origin.equals(key.name()) && note.signatures().stream().anyMatch(line -> key.verifies(note, line));
     }
 
-    /** The same as the ledger's record. */
+    /** Converts it to the ledger API's type. */
     public Checkpoint checkpoint() {
         return new Checkpoint(origin, head, signedAt, note.render());
     }

@@ -6,23 +6,23 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 
 /**
- * The text of any log's checkpoint, C2SP tlog-checkpoint "Note text". Whether root and size can belong together is not
- * said here: a checkpoint of size 0 with another root than {@link Rfc6962#empty} is well formed and false.
+ * The text of any log's checkpoint, C2SP tlog-checkpoint "Note text". Root and size are not checked against each other:
+ * size 0 with a root other than {@link Rfc6962#empty} is well formed but false.
  *
  * @param origin the log's name
- * @param head size, below 10^18, and root
- * @param extensions further lines, none of them empty
+ * @param head size (below 10^18) and root
+ * @param extensions additional non-empty lines
  */
 public record CheckpointText(String origin, Head head, List<String> extensions) {
 
-    /** Line of the first extension, from 1. */
+    /** One-based line number of the first extension. */
     static final int FIRST_EXTENSION = 4;
 
     public CheckpointText {
         extensions = List.copyOf(extensions);
     }
 
-    /** Reads a note's text; says nothing about its signatures. */
+    /** Parses a note's text, without verifying its signatures. */
     public static CheckpointText of(SignedNote note) throws MalformedTextException {
         List<String> lines = note.text().lines().toList();
         if (lines.size() < FIRST_EXTENSION - 1) {

@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.chancery.ledger.ToldClock;
 
-/** The deadlines of a case, counted again from the records of its page. */
+/** Reports a case's deadlines, recomputed from the records in its proof page. */
 final class ClockStatement {
 
     private final ToldClock clock = new ToldClock();
-    /** Entries that tell of the clock what does not follow. */
+    /** Indexes of the entries with clock violations. */
     private final Set<Long> objected = new TreeSet<>();
 
     private Map<String, Object> lastDates = Map.of();
@@ -24,7 +24,7 @@ final class ClockStatement {
         page.records().forEach(record -> follow(record, page.subject()));
     }
 
-    @SuppressWarnings("unchecked") // members of JSON objects are texts
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     private void follow(Verdict.Valid receipt, String subject) {
         Map<String, Object> record = JsonText.object(receipt.record()).orElse(Map.of());
         Optional<Instant> time = record.get("time") instanceof String text ? Canonical.instant(text) : Optional.empty();
@@ -45,7 +45,7 @@ final class ClockStatement {
         clock.endOfRecord().ifPresent(objection -> objected.add(receipt.index()));
     }
 
-    /** None if the case has no clock. */
+    /** Returns the report lines; none if the case has no clock. */
     List<String> lines(Words words, ZoneId zone) {
         List<String> lines = new ArrayList<>();
         clock.dates().ifPresent(dates -> {

@@ -16,8 +16,8 @@ import org.chancery.ledger.CommittedValue.Opened;
 import org.chancery.ledger.CommittedValue.Personal;
 
 /**
- * Whether the values of a receipt are those that its record commits to: every one of them, in the order of transitions
- * and names, each shown or withheld. Only to be asked of a record that is proven.
+ * Verifies that a receipt lists exactly the values its record commits to, each disclosed or withheld, ordered by
+ * transition and name. Use only on a proven record.
  */
 final class CommitmentCheck {
 
@@ -48,12 +48,12 @@ final class CommitmentCheck {
         return new CommitmentCheck(commitments);
     }
 
-    /** How many values the record commits to. */
+    /** Returns the number of committed values. */
     int count() {
         return commitments.size();
     }
 
-    /** @return what does not fit; empty if all of it does */
+    /** @return the first mismatch, if any */
     Optional<Verdict.Altered> problem(List<CommittedValue> values) {
         for (int i = 0; i < commitments.size(); i++) {
             Commitment commitment = commitments.get(i);

@@ -7,17 +7,17 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A signature of two numbers, as RFC 3279 §2.2.3 and GM/T 0009 write it: a DER SEQUENCE of two INTEGERs. One pair of
- * numbers has one written form only.
+ * An (r, s) signature as in RFC 3279 §2.2.3 and GM/T 0009: a DER SEQUENCE of two INTEGERs. Each pair has exactly one
+ * encoding.
  */
 public record DerSignature(BigInteger r, BigInteger s) {
 
     private static final int SEQUENCE = 0x30;
     private static final int INTEGER = 0x02;
-    /** Lengths up to this have one byte; the numbers of a curve of 256 bits need no more. */
+    /** Largest single-byte DER length, which suffices for a 256-bit curve. */
     private static final int SHORT = 0x7f;
 
-    /** Reads a signature; whether its numbers lie in the curve's range is not said yet. */
+    /** Parses a signature, without range-checking r and s. */
     public static Optional<DerSignature> parse(byte[] der) {
         try {
             ByteBuffer in = ByteBuffer.wrap(der);
@@ -51,13 +51,13 @@ public record DerSignature(BigInteger r, BigInteger s) {
                 .array();
     }
 
-    /** The same signature with the smaller one of the two values of s that ECDSA takes for equal. */
+    /** Returns the equivalent ECDSA signature with the lower s. */
     public DerSignature lowS() {
         BigInteger n = PrimeCurve.P256.n();
         return s.compareTo(n.shiftRight(1)) > 0 ? new DerSignature(r, n.subtract(s)) : this;
     }
 
-    /** Whether both numbers are from 1 to n - 1. */
+    /** Returns whether r and s are between 1 and n - 1. */
     boolean isWithin(BigInteger n) {
         return r.signum() > 0 && s.signum() > 0 && r.compareTo(n) < 0 && s.compareTo(n) < 0;
     }

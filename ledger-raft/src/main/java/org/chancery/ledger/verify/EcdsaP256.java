@@ -8,7 +8,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** ECDSA of FIPS 186-5 on P-256 with SHA-256, with the JDK. */
+/** Verifies FIPS 186-5 ECDSA signatures on P-256 with SHA-256, using the JDK. */
 final class EcdsaP256 {
 
     /** SubjectPublicKeyInfo before the 65 bytes of the uncompressed point, RFC 5480 §2. */
@@ -25,9 +25,9 @@ final class EcdsaP256 {
                         .isPresent();
     }
 
-    /** @param spki one for which {@link #isKey} holds */
+    /** @param spki a key that satisfies {@link #isKey} */
     static boolean verifies(byte[] spki, byte[] message, byte[] der) {
-        // read here, so that only one written form counts, whatever a provider takes
+        // parse here to enforce strict DER, whatever the provider accepts
         if (DerSignature.parse(der)
                 .filter(each -> each.isWithin(PrimeCurve.P256.n()))
                 .isEmpty()) {

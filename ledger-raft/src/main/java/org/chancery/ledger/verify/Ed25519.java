@@ -7,7 +7,7 @@ import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.HexFormat;
 
-/** Ed25519 of RFC 8032 with the JDK. */
+/** Verifies RFC 8032 Ed25519 signatures, using the JDK. */
 final class Ed25519 {
 
     static final int KEY_LENGTH = 32;
@@ -20,7 +20,7 @@ final class Ed25519 {
 
     static boolean verifies(byte[] publicKey, byte[] message, byte[] signature) {
         if (signature.length != SIGNATURE_LENGTH) {
-            return false; // JDKs of some years ago let a zero byte pass behind the 64
+            return false; // older JDKs accept a trailing zero byte
         }
         try {
             byte[] encoded = HexFormat.of()

@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a proven record says of an erasure that was carried out: with its receipt, the certificate of the erasure. The
- * transition is of type {@code erased}; its members {@code erasure}, {@code ground}, {@code keys} (names of the erased
- * keys in this case), {@code requestedBy}, {@code confirmedBy} (names of persons in this case), {@code purged} and
- * {@code pending} (voters). One of type {@code tenancy-erased} tells the same of no case, and commits to a {@code device}
- * and to which of its households is meant, the {@code tenancy}.
+ * Reports a completed erasure from a proven record, whose receipt serves as the erasure certificate. The transition has
+ * type {@code erased} and the fields {@code erasure}, {@code ground}, {@code keys} (per-case names of the erased keys),
+ * {@code requestedBy}, {@code confirmedBy} (per-case names of people), {@code purged} and {@code pending} (voters).
+ * Type {@code tenancy-erased} has the same fields but no case, and commits to a {@code device} and its household, the
+ * {@code tenancy}.
  *
- * @param shown by name, what the receipt discloses of that which the transition commits to
+ * @param shown the transition's committed values that the receipt discloses, by name
  */
 record ErasureStatement(Map<?, ?> transition, String subject, String time, Map<String, String> shown) {
 
     private static final String OF_HOUSEHOLD = "tenancy-erased";
 
-    /** Every erasure of which this record tells as carried out. */
+    /** Returns all completed erasures in the record. */
     static List<ErasureStatement> in(Verdict.Valid receipt) {
         Map<String, Object> record = JsonText.object(receipt.record()).orElse(Map.of());
         List<?> transitions = record.get("transitions") instanceof List<?> all ? all : List.of();
@@ -36,7 +36,7 @@ record ErasureStatement(Map<?, ?> transition, String subject, String time, Map<S
         return erased;
     }
 
-    /** A text is committed to in JSON's quotes; a device's id has nothing that JSON would escape. */
+    /** Strips the JSON quotes from committed strings; device ids contain no escaped characters. */
     private static Map<String, String> shown(Verdict.Valid receipt, int transition) {
         Map<String, String> shown = new HashMap<>();
         receipt.values().stream()
@@ -47,7 +47,7 @@ record ErasureStatement(Map<?, ?> transition, String subject, String time, Map<S
         return shown;
     }
 
-    /** The statement in sentences. */
+    /** Returns the report as sentences. */
     List<String> lines(Words words) {
         List<String> lines = new ArrayList<>();
         boolean household = text(transition, "type").equals(OF_HOUSEHOLD);

@@ -8,7 +8,7 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.Judgement;
 
 /**
- * The list that a statement of lawfulness commits to, one line for each finding, in the order of the log:
+ * Formats and parses the list that a conformance statement commits to: one line per finding, in log order.
  *
  * <pre>
  * deviation 4711 Jx0…Q Activity_Approve completed without its approval     leaf, case, element (or -), reason
@@ -26,7 +26,7 @@ public final class Findings {
 
     private Findings() {}
 
-    /** The list as text, UTF-8, each line ended by U+000A. What is lawful is left out. */
+    /** Formats the list as UTF-8 text with each line ended by U+000A. Conformant findings are omitted. */
     public static String text(List<Judgement> judgements) {
         StringBuilder text = new StringBuilder();
         for (Judgement judgement : judgements) {
@@ -99,7 +99,7 @@ public final class Findings {
         return new Judgement.Recorded(words[2], leaf, of.getAsLong(), element, deviation[1]);
     }
 
-    /** What a statement carries of the list: SHA-256 over its bytes. */
+    /** Returns the SHA-256 of the list, as included in a statement. */
     public static Hash digest(String text) {
         return new Hash(Rfc6962.sha256(text.getBytes(StandardCharsets.UTF_8)));
     }

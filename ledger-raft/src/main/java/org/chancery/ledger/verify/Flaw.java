@@ -1,6 +1,6 @@
 package org.chancery.ledger.verify;
 
-/** Why a text is not a well-formed receipt, note or key. */
+/** The reasons why a text is not a well-formed receipt, note or key. */
 public enum Flaw {
     TOO_LONG,
     NOT_UTF8,

@@ -1,6 +1,6 @@
 package org.chancery.ledger.verify;
 
-/** Lays canonical JSON out over lines for reading. It changes nothing but the space between tokens. */
+/** Pretty-prints canonical JSON, changing only the whitespace between tokens. */
 final class JsonLayout {
 
     private static final String STEP = "  ";

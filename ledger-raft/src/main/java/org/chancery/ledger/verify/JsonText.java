@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads JSON (RFC 8259) strictly: no member twice, no half of a surrogate pair, no space between tokens is asked for and
- * none is minded, numbers are kept as they are written; {@code json.js} reads the same in browsers. Answers with maps,
- * lists, texts, {@link Number}s and booleans.
+ * A strict JSON (RFC 8259) parser that matches {@code json.js} in browsers. It rejects duplicate keys and lone
+ * surrogates, allows whitespace between tokens and keeps numbers as written. Produces maps, lists, strings,
+ * {@link Number}s and booleans.
  */
 final class JsonText {
 
@@ -21,7 +21,7 @@ final class JsonText {
     private final String text;
     private int at;
 
-    /** A number as it is written. */
+    /** A number literal, as written. */
     record Number(String written) {}
 
     private static final class NotJson extends RuntimeException {
@@ -36,7 +36,7 @@ final class JsonText {
         this.text = text;
     }
 
-    /** @return empty if it is not an object in JSON */
+    /** @return empty if the text is not a JSON object */
     static Optional<Map<String, Object>> object(String text) {
         try {
             JsonText json = new JsonText(text);
@@ -49,7 +49,7 @@ final class JsonText {
         }
     }
 
-    /** @return empty if it is not one value in JSON; {@code null} is an empty {@link Optional} within */
+    /** @return empty if the text is not a single JSON value; {@code null} is a nested empty {@link Optional} */
     static Optional<Object> value(String text) {
         try {
             JsonText json = new JsonText(text);
@@ -119,7 +119,7 @@ final class JsonText {
         return elements;
     }
 
-    /** After an element: takes a comma, or stands before the end. */
+    /** Consumes the comma after an element; returns false at the closing bracket. */
     private boolean more(char end) {
         if (peek() == end) {
             return false;
@@ -138,7 +138,7 @@ final class JsonText {
             string.append(c == '\\' ? escaped() : c);
         }
         if (string.codePoints().anyMatch(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE)) {
-            throw new NotJson(at); // no bytes in UTF-8 stand for it
+            throw new NotJson(at); // a lone surrogate has no UTF-8 encoding
         }
         return string.toString();
     }
@@ -212,7 +212,7 @@ final class JsonText {
         }
     }
 
-    /** A text in JSON as RFC 8785 §3.2.2.2 writes it. */
+    /** Quotes a string as specified in RFC 8785 §3.2.2.2. */
     static String quoted(String text) {
         StringBuilder out = new StringBuilder(text.length() + 2).append('"');
         for (char c : text.toCharArray()) {

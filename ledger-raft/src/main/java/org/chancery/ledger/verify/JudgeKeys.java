@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Whose statements of lawfulness one trusts: a file of lines, of which these count; empty lines and lines that begin
- * with {@code #}, {@code log} or {@code needed} are passed over.
+ * Parses a file of keys trusted for conformance statements. Empty lines and lines starting with {@code #}, {@code log}
+ * or {@code needed} are ignored.
  *
  * <pre>
- * judge court court.example/witness/lawfulness+1a2b3c4d+AZ…     a name in this file, and the key; or the key alone
+ * judge court court.example/witness/lawfulness+1a2b3c4d+AZ…     a local name and the key, or the key alone
  * </pre>
  */
 public final class JudgeKeys {

@@ -1,9 +1,9 @@
 package org.chancery.ledger.verify;
 
 /**
- * What an entry of a log says of one of its keys, and on whose order.
+ * A key event in the log, with its authorisation.
  *
- * @param index of the entry, from 0
+ * @param index zero-based index of the entry
  */
 public record KeyAct(KeyEvent event, long index, KeyAuthority authority) {
 

@@ -2,13 +2,13 @@ package org.chancery.ledger.verify;
 
 import java.util.List;
 
-/** On whose order an entry about a log's keys stands: what its signatures came to. */
+/** The result of verifying the officer signatures on a key entry. */
 public sealed interface KeyAuthority {
 
-    /** Names of those who ordered it, in alphabetical order. */
+    /** Names of the authorising officers, in alphabetical order. */
     List<String> officers();
 
-    /** Officers whom the reader named ordered it, as many as it takes. */
+    /** Enough of the officers that the verifier trusts authorised the entry. */
     record Ordered(List<String> officers) implements KeyAuthority {
 
         public Ordered {
@@ -17,8 +17,8 @@ public sealed interface KeyAuthority {
     }
 
     /**
-     * The entry says that these ordered it, and their signatures are of the keys that it names; the reader named no
-     * officers to hold that against. Nobody, if the entry says nothing.
+     * The signatures match the keys in the entry, but the verifier has no list of officers to check them against. The
+     * list is empty if the entry names none.
      */
     record Claimed(List<String> officers) implements KeyAuthority {
 
@@ -28,10 +28,10 @@ public sealed interface KeyAuthority {
     }
 
     /**
-     * It is not ordered: a signature does not hold, or fewer ordered it than it takes.
+     * The entry is unauthorised: a signature is invalid, or too few officers signed.
      *
-     * @param needed how many different officers it takes
-     * @param officers who did order it
+     * @param needed number of distinct officers required
+     * @param officers those who did sign
      */
     record NotOrdered(int needed, List<String> officers) implements KeyAuthority {
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a record of kind {@code log-key} says of a key of its log.
+ * An event about a log key, in a record of kind {@code log-key}.
  *
  * <pre>
  * {"after":"chancery.example/main+…","key":"chancery.example/main+…","type":"key-added"}
@@ -23,16 +23,16 @@ public sealed interface KeyEvent {
 
     VerifierKey key();
 
-    /** The key signs from now on, after another one. */
+    /** The key becomes active as the successor of another. */
     record Added(VerifierKey key, VerifierKey after) implements KeyEvent {}
 
-    /** The key signs nothing from the record on. */
+    /** The key is invalid from this record on. */
     record Retired(VerifierKey key) implements KeyEvent {}
 
-    /** Somebody else may have had the key since then. */
+    /** The key may have been compromised since the given time. */
     record Compromised(VerifierKey key, Instant since) implements KeyEvent {}
 
-    /** As it stands in a record, canonical JSON. */
+    /** Returns the event as canonical JSON, as in a record. */
     default String json() {
         return switch (this) {
             case Added(VerifierKey key, VerifierKey after) ->
@@ -48,19 +48,19 @@ public sealed interface KeyEvent {
     }
 
     /**
-     * What officers sign who order these events of a log: the text {@code chancery key order v1}, the log's name and the
-     * events as they stand in the record, each on a line of its own.
+     * Returns the text that officers sign to authorise the events: {@code chancery key order v1}, the log's name and
+     * the events as in the record, each on its own line.
      */
     static String order(String origin, List<KeyEvent> events) {
         return "chancery key order v1\n" + origin + "\n" + json(events) + "\n";
     }
 
-    /** As they stand in a record, canonical JSON. */
+    /** Returns the events as canonical JSON, as in a record. */
     static String json(List<KeyEvent> events) {
         return events.stream().map(KeyEvent::json).collect(Collectors.joining(",", "[", "]"));
     }
 
-    /** Those of a record about the log of this name; none if the record is of another kind. */
+    /** Returns the record's events for the named log; none if the record is of another kind. */
     static List<KeyEvent> in(String record, String origin) {
         Map<String, Object> members = JsonText.object(record).orElse(Map.of());
         List<KeyEvent> events = new ArrayList<>();

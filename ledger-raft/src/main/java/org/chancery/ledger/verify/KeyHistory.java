@@ -9,26 +9,26 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What became of a log's keys, as {@code log.keys} tells it: a first line, then one receipt a line, in base64, of each
- * record about keys ({@link KeyEvent}). A receipt may be there twice, under the key that was good before and under the
- * one that is now: who trusts either finds a way to the other.
+ * A log's key history, as stored in {@code log.keys}: a header, then one base64 receipt per line for each key record
+ * ({@link KeyEvent}). A record may appear under both the old and the new key, so that a verifier trusting either can
+ * reach the other.
  *
- * @param receipts each as a {@code .receipt} file has it
+ * @param receipts each as the text of a {@code .receipt} file
  */
 public record KeyHistory(List<String> receipts) {
 
-    /** Nothing became of them. */
+    /** The empty history. */
     public static final KeyHistory NONE = new KeyHistory(List.of());
 
     private static final String FIRST_LINE = "chancery keys v1";
-    /** Lines of a file with its first one; a history has fewer receipts. */
+    /** Maximum number of lines, including the header. */
     static final int MAX_RECEIPTS = 1_000;
 
     public KeyHistory {
         receipts = List.copyOf(receipts);
     }
 
-    /** Reads the file; says nothing about the receipts yet. */
+    /** Parses the file, without verifying the receipts. */
     public static KeyHistory parse(String file) throws MalformedTextException {
         List<String> lines = List.of(file.split("\n", -1));
         int last = lines.size() - 1; // nothing follows the last line's end
@@ -45,7 +45,7 @@ public record KeyHistory(List<String> receipts) {
         return new KeyHistory(receipts);
     }
 
-    /** The file. */
+    /** Returns the file's content. */
     public String text() {
         StringBuilder text = new StringBuilder(FIRST_LINE).append('\n');
         receipts.forEach(
@@ -54,7 +54,7 @@ public record KeyHistory(List<String> receipts) {
         return text.toString();
     }
 
-    /** What its receipts say of keys of the log of this name; whether they are genuine is not asked. */
+    /** Returns the key events for the named log, without verifying the receipts. */
     public List<KeyEvent> events(String origin) {
         List<KeyEvent> events = new ArrayList<>();
         for (String receipt : receipts) {
@@ -62,28 +62,28 @@ public record KeyHistory(List<String> receipts) {
                 ReceiptText read = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
                 events.addAll(KeyEvent.in(read.record(), origin));
             } catch (MalformedTextException none) {
-                continue; // what is no receipt says nothing
+                continue; // skip malformed receipts
             }
         }
         return events;
     }
 
-    /** With receipts that another one has besides. */
+    /** Returns the union with another history. */
     public KeyHistory and(KeyHistory more) {
         Set<String> all = new LinkedHashSet<>(receipts);
         all.addAll(more.receipts);
         return new KeyHistory(List.copyOf(all));
     }
 
-    /** What is trusted, and what the receipts that hold say of keys. */
+    /** The current trust and the key events from the valid receipts. */
     private record Known(Trust trust, Set<KeyAct> acts) {}
 
     /**
-     * What is trusted in the light of these records. That a key ended is believed of any receipt whose signature holds;
-     * a theft also of one that names two of the officers who are asked, whoever signed it; a key that was not known, only
-     * of receipts that are valid under the policy too. What the officers who are asked
-     * did not order is not believed either way; {@link KeyLimits#end} refuses the key that it names. Since an end may
-     * take the ground from under what was believed before, all is gone through again after each.
+     * Derives the effective trust from this history. A revocation is accepted from any validly signed receipt, and a
+     * compromise also from any receipt authorised by two trusted officers. A new key is accepted only from a receipt
+     * that also meets the witness policy. Events not authorised by the trusted officers are ignored, and
+     * {@link KeyLimits#end} rejects the key they name. A revocation can invalidate earlier conclusions, so the
+     * evaluation restarts after each.
      */
     Trust applied(Trust given) {
         Known known = known(new Known(given, Set.of()));
@@ -119,12 +119,12 @@ public record KeyHistory(List<String> receipts) {
         Set<KeyAct> acts = new LinkedHashSet<>();
         before.acts().stream()
                 .filter(KeyHistory::isEnd)
-                .forEach(acts::add); // as those limits stay, so does their reason
+                .forEach(acts::add); // the limits persist, so keep the events behind them
         KeyLimits limits = trust.limits();
         for (String receipt : receipts) {
             byte[] file = receipt.getBytes(StandardCharsets.UTF_8);
             if (!(new ReceiptVerifier(trust.withoutWitnesses()).verify(file) instanceof Verdict.Valid signed)
-                    || !trust.names(signed.origin())) { // a ledger beside the main one has no say in keys
+                    || !trust.names(signed.origin())) { // side ledgers cannot change keys
                 for (KeyAct theft : orderedThefts(file, trust.officers())) {
                     acts.add(theft);
                     limits = limits.with(theft.event(), theft.index());
@@ -144,7 +144,7 @@ public record KeyHistory(List<String> receipts) {
                     limits = limits.retiring(event.key(), signed.record());
                 }
                 if (act.isOrdered() && whole) {
-                    keys.add(event.key()); // one that ended too: what it signed before is what it was
+                    keys.add(event.key()); // including a retired key, whose earlier signatures remain valid
                 }
                 if (act.isOrdered() && whole && event instanceof KeyEvent.Added added) {
                     keys.add(added.after());
@@ -155,10 +155,10 @@ public record KeyHistory(List<String> receipts) {
     }
 
     /**
-     * Thefts that two of the officers who are asked signed, in a receipt that is not believed otherwise. Whoever knows
-     * only a key that was lost, or that its thief alone has, could learn of its theft from nobody else. Their order
-     * names log, key and moment, so it says the same wherever it stands; the end of a key at some entry does not. Where
-     * it stands nothing proves: whoever gave the office up could put it before that, so only who holds it now counts.
+     * Returns the compromises signed by two trusted officers in an otherwise unverifiable receipt. A verifier that
+     * knows only a lost or stolen key has no other way to learn of them. The officers sign log, key and time, so unlike
+     * a retirement, a compromise does not depend on its position in the log. That position is unproven and a former
+     * officer could backdate it, so only active officers count.
      */
     private static List<KeyAct> orderedThefts(byte[] file, Optional<Officers> officers) {
         if (officers.isEmpty()) {
@@ -175,7 +175,7 @@ public record KeyHistory(List<String> receipts) {
                     .filter(KeyAct::isOrdered)
                     .toList();
         } catch (MalformedTextException none) {
-            return List.of(); // what is no receipt says nothing
+            return List.of(); // skip malformed receipts
         }
     }
 }

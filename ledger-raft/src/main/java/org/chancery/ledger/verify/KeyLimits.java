@@ -11,21 +11,22 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Up to where the keys of a log count, for those that ended, and what the log tells of its keys.
+ * The validity limits of a log's revoked keys, and its key events. The maps are keyed by the key's text form.
  *
- * @param largest by the text of a retired key: the largest checkpoint that it may have signed
- * @param retired by the text of a retired key: when, as the record says; the size of one log says nothing of a shard
- * @param stolen by the text of a compromised key: since when somebody else may have had it
- * @param acts what entries say of keys, and on whose order, in their order; also what nobody ordered, on which nothing
- *     is built
+ * @param largest the largest checkpoint that each retired key may have signed
+ * @param retired the recorded retirement time, used for shards, to which the main log's size does not apply
+ * @param stolen the time from which each key may have been compromised
+ * @param acts the key events in log order, including unauthorised ones, which confer no trust
  */
 public record KeyLimits(
         Map<String, Long> largest, Map<String, Instant> retired, Map<String, Instant> stolen, List<KeyAct> acts) {
 
-    /** None ended. */
+    /** No revocations. */
     public static final KeyLimits NONE = new KeyLimits(Map.of(), Map.of(), Map.of(), List.of());
 
-    /** A shard is signed with the old key until each node has read that it was retired, and clocks differ. */
+    /**
+     * Grace period for shards, which use the old key until every node has read its retirement; also covers clock skew.
+     */
     private static final Duration SPREADING = Duration.ofMinutes(5);
 
     public KeyLimits {
@@ -35,7 +36,7 @@ public record KeyLimits(
         acts = List.copyOf(acts);
     }
 
-    /** With what a record of this index says besides; of two limits the narrower holds. */
+    /** Returns a copy with the event at this index applied; the stricter of two limits wins. */
     KeyLimits with(KeyEvent event, long index) {
         Map<String, Long> sizes = new TreeMap<>(largest);
         Map<String, Instant> thefts = new TreeMap<>(stolen);
@@ -48,7 +49,10 @@ public record KeyLimits(
         return new KeyLimits(sizes, retired, thefts, acts);
     }
 
-    /** With the moment at which this record retires a key; of one that names none, the key counts for no shard. */
+    /**
+     * Returns a copy with the record's time as the key's retirement time. Without one, the key is invalid for all
+     * shards.
+     */
     KeyLimits retiring(VerifierKey key, String record) {
         Instant at = JsonText.object(record)
                 .flatMap(members -> Canonical.instant(String.valueOf(members.get("time"))))
@@ -66,7 +70,7 @@ public record KeyLimits(
                 all.stream().sorted(Comparator.comparingLong(KeyAct::index)).toList());
     }
 
-    /** Why the key's signature counts for nothing on this checkpoint; empty if it counts. */
+    /** Returns why the key's signature is not accepted on this checkpoint; empty if it is. */
     Optional<Verdict> end(VerifierKey key, CheckpointNote checkpoint, WitnessPolicy policy) {
         Optional<Verdict> doubt = doubts().filter(act -> act.event().key().equals(key))
                 .findFirst()
@@ -94,7 +98,7 @@ public record KeyLimits(
                         .allMatch(end.plus(SPREADING)::isAfter);
     }
 
-    /** Why a key that is not trusted is not: it is named by an entry that nobody ordered. */
+    /** Explains an untrusted signer whose key appears in an unauthorised entry. */
     Optional<Verdict> notOrdered(CheckpointNote checkpoint) {
         return doubts().filter(act -> checkpoint.note().signatures().stream()
                         .anyMatch(line -> act.event().key().made(line)))
@@ -102,7 +106,7 @@ public record KeyLimits(
                 .map(KeyLimits::notOrdered);
     }
 
-    /** What was not ordered, unless another entry says the same on an order. */
+    /** Returns the unauthorised events that no authorised entry repeats. */
     private Stream<KeyAct> doubts() {
         return acts.stream()
                 .filter(act -> !act.isOrdered()
@@ -116,7 +120,7 @@ public record KeyLimits(
                 act.event().key().text(), act.index(), (KeyAuthority.NotOrdered) act.authority());
     }
 
-    /** Since when as many witnesses as the policy asks for, and at least one, have had the checkpoint. */
+    /** Returns when the checkpoint had the cosignatures that the policy requires, and at least one. */
     private static Optional<Instant> witnessed(CheckpointNote checkpoint, WitnessPolicy policy) {
         WitnessPolicy.Standing standing = policy.on(checkpoint.note());
         if (!standing.met()) {

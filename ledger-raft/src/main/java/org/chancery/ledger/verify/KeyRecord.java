@@ -9,12 +9,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A record of kind {@code log-key} taken apart: what it says of keys, and in {@code authority} who ordered that, each
- * with their key and its signature over {@link KeyEvent#order}.
+ * A parsed record of kind {@code log-key}: its key events and, in {@code authority}, each authorising officer's key and
+ * signature over {@link KeyEvent#order}.
  *
  * @param origin the log's name
- * @param authority those who say that they ordered it
- * @param readable whether {@code authority} is what such a record has, or left out
+ * @param authority the claimed officer signatures
+ * @param readable whether {@code authority} is well formed or absent
  */
 record KeyRecord(String origin, List<KeyEvent> events, List<Line> authority, boolean readable) {
 
@@ -56,11 +56,11 @@ record KeyRecord(String origin, List<KeyEvent> events, List<Line> authority, boo
     }
 
     /**
-     * Whether enough different officers ordered it: one, two if it tells of a theft. A bad signature in the name of one
-     * of them spoils the rest; those of others say nothing. Whoever names no officers is told who the record says it
-     * was, if their signatures fit the keys beside them.
+     * Checks that enough distinct officers signed: one, or two for a compromise. An invalid signature from a trusted
+     * officer invalidates the record; other signers are ignored. Without a list of officers, returns the claimed
+     * signers if their signatures match the embedded keys.
      *
-     * @param index of the record in its log
+     * @param index the record's index in its log
      */
     KeyAuthority orderedBy(Optional<Officers> officers, long index) {
         if (officers.isEmpty() && readable && authority.isEmpty()) {

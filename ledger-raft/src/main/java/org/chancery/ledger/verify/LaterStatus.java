@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a status that a receipt states still holds, as far as other proven records tell. Nobody can prove from a
- * receipt alone that nothing came later: without other records the answer speaks for the moment of the checkpoint.
+ * Checks whether other proven records supersede the status in a receipt. A receipt alone cannot prove that nothing
+ * followed, so without other records the verdict applies as of its checkpoint.
  */
 final class LaterStatus {
 
@@ -21,11 +21,10 @@ final class LaterStatus {
     private record Stated(String subject, String status, Instant at, long index) {}
 
     /**
-     * A verdict in the light of other records. A valid receipt is revoked as soon as one of the cases it states a status
-     * of has another one by now; the page of a case, as soon as that case has another one than its last record of a
-     * status says.
+     * Revises a verdict given other records. A valid receipt is revoked if any case whose status it states now has
+     * another status. A proof page is revoked if its case's status differs from the last one on the page.
      *
-     * @param others valid receipts, in any order and of any case; what is judged may be among them
+     * @param others valid receipts of any case, in any order; may include the one being checked
      */
     static Verdict of(Verdict verdict, List<Verdict.Valid> others) {
         return switch (verdict) {
@@ -84,7 +83,7 @@ final class LaterStatus {
         return last.values();
     }
 
-    /** A record of several cases names none; each of its transitions names its own. */
+    /** A multi-case record names the case in each transition instead. */
     private static Object subject(Map<?, ?> transition, Map<String, Object> record) {
         return transition.containsKey(CASE) ? transition.get(CASE) : record.get(CASE);
     }

@@ -10,31 +10,31 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.Judgement;
 
 /**
- * A witness's statement that the entries of a log are lawful, but for the findings it lists: a C2SP signed-note, signed
- * with a plain Ed25519 key of the witness that signs nothing else.
+ * A witness's statement that a log's entries are conformant, except for the listed findings. It is a C2SP signed-note
+ * under the witness's dedicated Ed25519 conformance key.
  *
  * <pre>
  * chancery lawfulness v1
- * chancery.example/main                            origin of the log,
- * 4713                                             size,
- * CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=     and root of what was judged, from its first entry on
- * time 2026-11-24T01:02:03.456Z                    when, UTC, ISO 8601
- * deviations 1                                     how many entries' transitions are unlawful,
- * not-judged 1                                     how many could not be judged,
- * recorded 1                                       how many deviations were recorded by two persons; no line if none
- * findings 47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=   SHA-256 of the list of both, see {@link Findings}
+ * chancery.example/main                            origin of the log
+ * 4713                                             size of the checked tree
+ * CsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=     its root; checking starts at the first entry
+ * time 2026-11-24T01:02:03.456Z                    signing time, UTC, ISO 8601
+ * deviations 1                                     number of deviations
+ * not-judged 1                                     number of unchecked findings
+ * recorded 1                                       deviations recorded by two people; omitted if none
+ * findings 47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=   SHA-256 of the list, see {@link Findings}
  *
  * — court.example/witness/lawfulness AbC…
  * </pre>
  *
- * <p>The second line is no size, so no reader of checkpoints takes it for one.
+ * <p>The second line is not a number, so the note cannot be mistaken for a checkpoint.
  *
  * @param origin the log's name
- * @param head what was judged
- * @param at when it was signed
- * @param deviations how many deviations the list has
- * @param notJudged how many findings of the list are not judged
- * @param recorded how often the list says that a deviation was recorded
+ * @param head the checked tree head
+ * @param at signing time
+ * @param deviations number of deviations in the list
+ * @param notJudged number of unchecked findings
+ * @param recorded number of recorded deviations
  * @param findings {@link Findings#digest} of the list
  * @param note text and signatures
  */
@@ -75,7 +75,7 @@ public record LawfulnessNote(
         return String.join("\n", lines) + "\n";
     }
 
-    /** Reads a statement; says nothing about its signatures yet. */
+    /** Parses a statement, without verifying its signatures. */
     public static LawfulnessNote parse(String text) throws MalformedTextException {
         SignedNote note = SignedNote.parse(text);
         List<String> lines = note.text().lines().toList();
@@ -100,14 +100,14 @@ public record LawfulnessNote(
                 note);
     }
 
-    /** Whether the key signed it. Whose key that is, the reader must know. */
+    /** Returns whether the key signed it. The caller decides whether to trust the key. */
     public boolean signedBy(VerifierKey key) {
         List<SignedNote.Signature> own =
                 note.signatures().stream().filter(key::made).toList();
         return !own.isEmpty() && own.stream().allMatch(line -> key.verifies(note, line));
     }
 
-    /** Whether this is the list it was signed with. */
+    /** Returns whether these are the findings it was signed with. */
     public boolean lists(List<Judgement> judgements) {
         return text(origin, head, at, judgements).equals(note.text());
     }

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which trusted keys of a log signed a checkpoint, and what stands against it. Further algorithms add to Ed25519 and
- * never take its place: where an Ed25519 key of the log is trusted, one must have signed; whoever trusts its SM2 key
- * alone asks for that line and for no other.
+ * The result of verifying a checkpoint's log signatures. Other algorithms supplement Ed25519 and never replace it: if
+ * an Ed25519 key of the log is trusted, one must have signed. A verifier that trusts only the SM2 key requires only
+ * that signature.
  *
- * @param signers every trusted key that made a line, the one that counts first
- * @param objection why the checkpoint is not believed
+ * @param signers the trusted keys that signed, the primary one first
+ * @param objection the reason the checkpoint is rejected, if any
  */
 record LogSignatures(List<VerifierKey> signers, Optional<Verdict> objection) {
 
@@ -20,7 +20,7 @@ record LogSignatures(List<VerifierKey> signers, Optional<Verdict> objection) {
         List<VerifierKey> named = trusted.stream()
                 .filter(key -> note.signatures().stream().anyMatch(key::made))
                 .toList();
-        // C2SP signed-note: a bad line of any known key spoils the note, wherever it stands
+        // C2SP signed-note: an invalid signature from any known key invalidates the note
         boolean spoilt = named.stream()
                 .anyMatch(key ->
                         note.signatures().stream().anyMatch(line -> key.made(line) && !key.verifies(note, line)));
@@ -64,7 +64,7 @@ record LogSignatures(List<VerifierKey> signers, Optional<Verdict> objection) {
                 .findFirst();
     }
 
-    /** The key that counts: Ed25519 before others, else in the order in which they were given. */
+    /** Selects the primary key: Ed25519 if present, otherwise the first. */
     private static Optional<VerifierKey> main(List<VerifierKey> keys) {
         return ed25519(keys).or(() -> keys.stream().findFirst());
     }

@@ -1,19 +1,19 @@
 package org.chancery.ledger.verify;
 
-/** A text that does not have its format. */
+/** A text does not match its expected format. */
 public final class MalformedTextException extends Exception {
 
     private final int line;
     private final Flaw flaw;
 
-    /** @param line where, counted from 1 */
+    /** @param line one-based line number */
     public MalformedTextException(int line, Flaw flaw) {
         super("line " + line + ": " + flaw);
         this.line = line;
         this.flaw = flaw;
     }
 
-    /** Where, counted from 1. */
+    /** The one-based line number. */
     public int line() {
         return line;
     }
@@ -22,7 +22,7 @@ public final class MalformedTextException extends Exception {
         return flaw;
     }
 
-    /** The same in a text that has this many lines before. */
+    /** Returns a copy with the line number shifted by this many preceding lines. */
     MalformedTextException after(int lines) {
         return new MalformedTextException(line + lines, flaw);
     }

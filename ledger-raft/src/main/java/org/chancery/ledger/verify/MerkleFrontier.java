@@ -6,15 +6,15 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 
 /**
- * The root of a tree of which one leaf after the other is seen and none is kept: RFC 9162 §2.1.2, "Verifying a Tree Head
- * Given Entries". Not for several threads.
+ * Computes a tree's root incrementally without storing its leaves: RFC 9162 §2.1.2, "Verifying a Tree Head Given
+ * Entries". Not thread-safe.
  */
 public final class MerkleFrontier {
 
     private final List<byte[]> whole = new ArrayList<>();
     private long size;
 
-    /** The next entry. */
+    /** Adds the next entry. */
     public void add(byte[] entry) {
         byte[] node = Rfc6962.leaf(entry);
         for (long rest = size; (rest & 1) == 1; rest >>= 1) {
@@ -24,7 +24,7 @@ public final class MerkleFrontier {
         size++;
     }
 
-    /** Size and root of what was seen so far. */
+    /** Returns the size and root of the entries added so far. */
     public Head head() {
         if (whole.isEmpty()) {
             return new Head(0, new Hash(Rfc6962.empty()));
@@ -36,16 +36,16 @@ public final class MerkleFrontier {
         return new Head(size, new Hash(root));
     }
 
-    /** The roots of the whole trees it consists of, the largest first: with the size all that there is to know of it. */
+    /** Returns the roots of the complete subtrees, largest first. With the size, they are the entire state. */
     public List<Hash> nodes() {
         return whole.stream().map(Hash::new).toList();
     }
 
     /**
-     * One that has seen so many entries.
+     * Restores a frontier of the given size.
      *
-     * @param nodes as {@link #nodes} gave them then
-     * @throws IllegalArgumentException if there are more or fewer than a tree of that size consists of
+     * @param nodes as returned by {@link #nodes}
+     * @throws IllegalArgumentException if their number does not match the size
      */
     public static MerkleFrontier of(long size, List<Hash> nodes) {
         if (size < 0 || Long.bitCount(size) != nodes.size()) {

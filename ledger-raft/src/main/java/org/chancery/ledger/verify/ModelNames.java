@@ -11,9 +11,9 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * What a model calls its elements.
+ * The display names of a model's elements.
  *
- * @param sha256 of the file, base64url without padding, as records and certificates name a model
+ * @param sha256 the file's hash in base64url without padding, as in records and certificates
  * @param names by element id
  */
 record ModelNames(String sha256, Map<String, String> names) {

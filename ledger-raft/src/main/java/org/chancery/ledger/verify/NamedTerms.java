@@ -11,8 +11,8 @@ import org.chancery.ledger.FindingWords;
 import org.chancery.ledger.Wording;
 
 /**
- * Says a finding of a certificate in the reader's language, with the names that organisations go by in public and those
- * that the model gives its elements. Persons are told as somebody of their organisation.
+ * Formats a certificate's finding in the user's language, with public organisation names and model element names.
+ * People are shown only as members of their organisation.
  */
 final class NamedTerms {
 
@@ -26,7 +26,7 @@ final class NamedTerms {
         this.zone = zone;
     }
 
-    /** Our own words as far as they are those that were signed; otherwise the reason as it was signed. */
+    /** Uses the localised message if its English version equals the signed reason, otherwise the signed reason. */
     String say(CaseCertificateNote.Place place) {
         Optional<Wording> signed = wording(Words.ENGLISH, place);
         return signed.filter(said -> said.plain().equals(place.reason()))

@@ -7,34 +7,34 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The signature that a record carries of the node that made it, over the record's canonical text without this member:
+ * The signature of the node that created a record, over the record's canonical text without this field:
  *
  * <pre>
  * "signature":{"algorithm":"sm2","key":"engine-1+…","value":"MEUC…"}
  * </pre>
  *
- * <p>The key is named as the record's {@code node}. That it is this node's, the log says by an entry of its own with the
- * transition {@code node-key}.
+ * <p>The key is named after the record's {@code node}. A separate entry with a {@code node-key} transition binds the
+ * key to that node.
  *
  * @param node name of the node
- * @param key that signed
+ * @param key the signing key
  */
 public record NodeSignature(String node, VerifierKey key) {
 
     private static final String MEMBER = "signature";
 
-    /** As RFC 8785 writes it; {@code term} follows in every record, so a comma does. */
+    /** The field in RFC 8785 form. It always ends in a comma, since {@code term} follows in every record. */
     private static final Pattern WRITTEN = Pattern.compile(
             "\"signature\":\\{\"algorithm\":\"([a-z0-9-]+)\",\"key\":\"([^\"\\\\]+)\",\"value\":\"([A-Za-z0-9+/=]+)\"},");
 
-    /** The one that a record carries, if it carries one and it holds. */
+    /** Returns the record's signature if it is present and valid. */
     static Optional<NodeSignature> in(String record) {
         return JsonText.object(record)
                 .filter(members -> members.containsKey(MEMBER))
                 .flatMap(members -> held(record, members));
     }
 
-    /** Whether a record carries one that does not hold. */
+    /** Returns whether the record has an invalid signature. */
     static boolean isForged(String record) {
         return JsonText.object(record)
                         .filter(members -> members.containsKey(MEMBER))
@@ -54,7 +54,7 @@ public record NodeSignature(String node, VerifierKey key) {
                     && key.algorithm().label().equals(written.group(1));
             return Canonical.base64(written.group(3))
                     .filter(value -> fits
-                            && !WRITTEN.matcher(signed).find() // or two readers could leave out different ones
+                            && !WRITTEN.matcher(signed).find() // otherwise two verifiers could strip different occurrences
                             && key.algorithm().isOnlyForm(value)
                             && key.algorithm()
                                     .verifies(key.publicKey(), signed.getBytes(StandardCharsets.UTF_8), value))

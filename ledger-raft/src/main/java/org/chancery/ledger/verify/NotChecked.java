@@ -1,6 +1,6 @@
 package org.chancery.ledger.verify;
 
-/** A check could not be made; says why, by a key of the message bundle. */
+/** A verification could not be performed. The reason is a message bundle key. */
 final class NotChecked extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -18,7 +18,7 @@ final class NotChecked extends Exception {
         return key;
     }
 
-    /** The reason in words. */
+    /** Returns the localised reason. */
     String said(Words words) {
         return words.say(key, values);
     }

@@ -6,15 +6,15 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * A public key of signed notes, whatever it signs: name, id and text form, C2SP signed-note "Verifier keys": {@code
- * <name>+<hex key id>+<base64(type || key)>}. Compared by value with keys of its own type only.
+ * A public key for signed notes, with the name, id and text form of C2SP signed-note "Verifier keys":
+ * {@code <name>+<hex key id>+<base64(type || key)>}. Equal only to keys of the same type and value.
  */
 abstract sealed class NoteKey permits VerifierKey, WitnessKey {
 
     private final String name;
     private final byte[] publicKey;
 
-    /** @throws IllegalArgumentException if the name is not allowed, or the bytes are no key of the algorithm */
+    /** @throws IllegalArgumentException if the name or the key is invalid */
     NoteKey(String name, SignatureAlgorithm algorithm, byte[] publicKey) {
         if (!SignedNote.isKeyName(name) || !algorithm.isKey(publicKey)) {
             throw new IllegalArgumentException("invalid name or key for " + algorithm.label() + ": " + name);
@@ -23,19 +23,19 @@ abstract sealed class NoteKey permits VerifierKey, WitnessKey {
         this.publicKey = publicKey.clone();
     }
 
-    /** What stands in base64 in the key's text: its type and the key. */
+    /** Returns the type identifier followed by the key: the base64 part of the text form. */
     abstract byte[] typed();
 
     public final String name() {
         return name;
     }
 
-    /** As {@link SignatureAlgorithm} lays it out; for Ed25519 32 bytes, RFC 8032. A copy. */
+    /** Returns a copy of the key in {@link SignatureAlgorithm}'s format; 32 bytes for Ed25519 (RFC 8032). */
     public final byte[] publicKey() {
         return publicKey.clone();
     }
 
-    /** What signature lines name it by, besides its name. */
+    /** Returns the id that, with the name, identifies the key in signature lines. */
     public abstract int keyId();
 
     /** The key as text. */
@@ -44,17 +44,17 @@ abstract sealed class NoteKey permits VerifierKey, WitnessKey {
                 + Base64.getEncoder().encodeToString(typed());
     }
 
-    /** Whether the signature names this key; it may still be forged. */
+    /** Returns whether the signature refers to this key, without verifying it. */
     public final boolean made(SignedNote.Signature signature) {
         return signature.name().equals(name) && signature.keyId() == keyId();
     }
 
-    /** Makes a key of its name and of what its text has in base64; empty if that is none of this type. */
+    /** Decodes a key from its name and encoded bytes; empty if it is not of this type. */
     interface Type<K extends NoteKey> {
         Optional<K> of(String name, byte[] typed);
     }
 
-    /** The key of a text, which has one form only. */
+    /** Parses a key in canonical text form. */
     static <K extends NoteKey> K parse(String text, Type<K> keys) throws MalformedTextException {
         String[] parts = text.split("\\+", 3);
         return Optional.of(parts)

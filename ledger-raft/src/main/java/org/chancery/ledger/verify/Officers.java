@@ -8,20 +8,19 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * Who may order what becomes of a log's keys, as {@code officers.vkey} tells it: one verifier key a line, named after the
- * office and not after a person. Who gave the office up stays in the file as {@code until INDEX VKEY}: what they ordered
- * in earlier entries stays ordered, later entries they order nothing any more. Empty lines and lines that begin with
- * {@code #} are passed over, and spaces and tabs around a line.
+ * The officers who may authorise log key changes, from {@code officers.vkey}: one verifier key per line, named after
+ * the office rather than the person. A former officer is listed as {@code until INDEX VKEY} and can authorise only
+ * earlier entries. Empty lines, lines starting with {@code #} and surrounding spaces and tabs are ignored.
  */
 public record Officers(List<Officer> all) {
 
     private static final String UNTIL = "until ";
     private static final Pattern AROUND = Pattern.compile("^[ \t]+|[ \t]+$");
 
-    /** @param until index of the first entry in which this key orders nothing any more */
+    /** @param until index of the first entry that this key cannot authorise */
     public record Officer(VerifierKey key, long until) {
 
-        /** Whether the key may order today. */
+        /** Returns whether the key can authorise new changes. */
         public boolean holdsOffice() {
             return until == Long.MAX_VALUE;
         }
@@ -32,9 +31,9 @@ public record Officers(List<Officer> all) {
     }
 
     /**
-     * Reads the file.
+     * Parses the file.
      *
-     * @throws MalformedTextException with the line; also if a key is there twice, under whatever name, or nobody is there
+     * @throws MalformedTextException with the line number; also for a duplicate key under any name, or an empty list
      */
     public static Officers parse(String file) throws MalformedTextException {
         List<Officer> all = new ArrayList<>();
@@ -58,7 +57,7 @@ public record Officers(List<Officer> all) {
         return new Officers(all);
     }
 
-    /** Two names for one key would let one person order what takes two. */
+    /** Two names for one key would defeat the two-person rule. */
     private static boolean isOneKey(Officer one, Officer other) {
         return Arrays.equals(one.key().publicKey(), other.key().publicKey());
     }
@@ -78,22 +77,22 @@ public record Officers(List<Officer> all) {
     }
 
     /**
-     * What a record says of its log's keys, if as many of these officers ordered that as it takes; otherwise nothing.
+     * Returns the record's key events if enough of these officers authorised them, otherwise none.
      *
      * @param origin the log's name
-     * @param index of the record in its log, from 0
+     * @param index zero-based index of the record
      */
     public List<KeyEvent> ordered(String record, String origin, long index) {
         KeyRecord told = KeyRecord.of(record, origin);
         return told.orderedBy(Optional.of(this), index) instanceof KeyAuthority.Ordered ? told.events() : List.of();
     }
 
-    /** Those who may order today. */
+    /** Returns the active officers. */
     Officers present() {
         return new Officers(all.stream().filter(Officer::holdsOffice).toList());
     }
 
-    /** Whether the key may order what stands in the entry of this index. */
+    /** Returns whether the key can authorise the entry at this index. */
     boolean mayOrder(VerifierKey key, long index) {
         return all.stream().anyMatch(officer -> officer.key().equals(key) && index < officer.until());
     }

@@ -17,17 +17,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The page of a case taken apart: one block of base64 within a text that is the same in every page of one version of
- * this program. The block is canonical JSON (RFC 8785).
+ * The data in a case's proof page: a base64 block of canonical JSON (RFC 8785), embedded in a template that is fixed
+ * for each program version.
  *
- * @param address where {@code /verify} of the issuer lies; not part of any proof
- * @param key verifier key of the log that signed
- * @param receipts of the case's records, as texts, in the order of the log
+ * @param address URL of the issuer's {@code /verify}; not part of any proof
+ * @param key verifier key of the signing log
+ * @param receipts receipt texts of the case's records, in log order
  * @param deployment receipt of the record that deployed the model; empty if the page has no files
- * @param files name to content, out of that deployment
- * @param history what had become of the log's keys when the page was made
- * @param zone the issuer's time zone, as the IANA names it: in it the page shows times, and names it with them; not part
- *     of any proof. Empty in pages of version 1
+ * @param files files of that deployment, by name
+ * @param history the log's key history when the page was created
+ * @param zone the issuer's IANA time zone, used and named in displayed times; not part of any proof. Empty in version 1
+ *     pages
  */
 public record PageText(
         String address,
@@ -52,14 +52,14 @@ public record PageText(
     }
 
     /**
-     * A page as it is kept.
+     * A parsed page.
      *
-     * @param data what its block holds
-     * @param shell SHA-256, in hex, of the text around the block
+     * @param data the content of its data block
+     * @param shell hex SHA-256 of the text around the block
      */
     record Parsed(PageText data, String shell) {}
 
-    /** Whether a file is meant to be a page and not a receipt. */
+    /** Returns whether a file looks like a page rather than a receipt. */
     static boolean looksLike(byte[] file) {
         String start = new String(file, 0, Math.min(file.length, 100), StandardCharsets.UTF_8);
         return start.stripLeading().regionMatches(true, 0, "<!doctype html>", 0, 15);
@@ -138,7 +138,7 @@ public record PageText(
                 + zone.map(name -> ",\"zone\":" + JsonText.quoted(name)).orElse("") + "}";
     }
 
-    /** 1 had no zone, 2 no history of keys; a page whose log never changed its key is still of version 2. */
+    /** Version 2 added the zone and version 3 the key history. A page with an empty history stays at version 2. */
     private int version() {
         if (!history.receipts().isEmpty()) {
             return 3;
@@ -151,10 +151,10 @@ public record PageText(
     }
 
     /**
-     * The page as a file.
+     * Renders the page.
      *
-     * @throws IllegalArgumentException if the address is no http or https address of at most 200 characters, or the
-     *     zone has no name of a zone, or a history is told without one
+     * @throws IllegalArgumentException if the URL is not http or https or exceeds 200 characters, the zone name is
+     *     invalid, or there is a key history but no zone
      */
     public String render() {
         if (zone.isEmpty() && !history.receipts().isEmpty()) {
@@ -168,11 +168,11 @@ public record PageText(
         }
         String block = Base64.getEncoder().encodeToString(json().getBytes(StandardCharsets.UTF_8));
         String shell = resource("page.html");
-        int at = shell.indexOf(OPEN) + OPEN.length(); // the program behind it names the same mark
+        int at = shell.indexOf(OPEN) + OPEN.length(); // the first occurrence: the script below contains the same marker
         return shell.substring(0, at) + block + shell.substring(at);
     }
 
-    /** A file of the page that was built from {@code src/main/page}. */
+    /** Loads a page resource built from {@code src/main/page}. */
     static String resource(String name) {
         try (InputStream in = PageText.class.getResourceAsStream("/org/chancery/ledger/page/" + name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

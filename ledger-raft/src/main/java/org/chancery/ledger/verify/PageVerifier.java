@@ -11,9 +11,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks pages of cases: every receipt, that all records are of one case, that the files are those that were deployed
- * with its model, and that around the proofs stands what this program writes. That no record was left out a page cannot
- * prove.
+ * Verifies a case's proof page: every receipt, that all records concern one case, that the files were deployed with its
+ * model, and that the template is a known one. A page cannot prove that no record was omitted.
  */
 final class PageVerifier {
 
@@ -73,7 +72,7 @@ final class PageVerifier {
                         asOf, records.getFirst().origin(), subject.get(), records, page.address()));
     }
 
-    /** The case's pseudonym, if all records concern it, stand in their order and lie in one log. */
+    /** Returns the case's pseudonym if all records concern it, are in order and belong to one log. */
     private static Optional<String> oneCase(List<Verdict.Valid> records) {
         Verdict.Valid first = records.getFirst();
         if (!(members(first).get("case") instanceof String subject)) {

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads C2SP tlog-policy, "Policy file syntax and structure". For one file only. */
+/** Parses C2SP tlog-policy, "Policy file syntax and structure". Use one instance per file. */
 final class PolicyParser {
 
     private static final int MAX_ADDRESS = 200;
@@ -91,7 +91,7 @@ final class PolicyParser {
         require(words.size() >= 3, Flaw.BAD_POLICY_LINE);
         List<WitnessPolicy.Quorum> members = new ArrayList<>();
         for (String member : words.subList(2, words.size())) {
-            // Each name in one group only, so that nobody counts twice.
+            // Each name may be in one group only, so that no witness counts twice.
             require(!member.equals("none") && named.containsKey(member) && grouped.add(member), Flaw.BAD_POLICY_NAME);
             members.add(named.get(member));
         }
@@ -130,7 +130,7 @@ final class PolicyParser {
         }
     }
 
-    /** C2SP tlog-witness is spoken over HTTP, below a path; {@code policy.js} asks the same. */
+    /** C2SP tlog-witness needs an HTTP base URL; {@code policy.js} applies the same rule. */
     private static boolean canBeAsked(URI address) {
         String text = address.toString();
         return text.length() <= MAX_ADDRESS && ADDRESS.matcher(text).matches() && address.getHost() != null;

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A curve y² = x³ + ax + b over a prime field of 256 bits, with a generator of prime order n. For checking only: it
- * computes with public numbers, and how long it takes tells what they are.
+ * A curve y² = x³ + ax + b over a 256-bit prime field, with a generator of prime order n. For verification only: the
+ * arithmetic is not constant-time.
  */
 record PrimeCurve(BigInteger p, BigInteger a, BigInteger b, BigInteger n, Point g) {
 
-    /** A point other than that at infinity, which is an empty {@link Optional} here. */
+    /** A finite point; the point at infinity is an empty {@link Optional}. */
     record Point(BigInteger x, BigInteger y) {}
 
     private static final int BYTES = 32;
@@ -32,7 +32,7 @@ record PrimeCurve(BigInteger p, BigInteger a, BigInteger b, BigInteger n, Point 
             "32c4ae2c1f1981195f9904466a39c9948fe30bbff2660be1715a4589334c74c7",
             "bc3736a2f4f6779c59bdcee36b692153d0a9877cc62a474002df32e52139f0a0");
 
-    /** With a = -3, as both curves have it. */
+    /** Creates a curve with a = -3, as in both curves here. */
     private static PrimeCurve of(String p, String b, String n, String x, String y) {
         BigInteger prime = new BigInteger(p, 16);
         return new PrimeCurve(
@@ -43,7 +43,7 @@ record PrimeCurve(BigInteger p, BigInteger a, BigInteger b, BigInteger n, Point 
                 new Point(new BigInteger(x, 16), new BigInteger(y, 16)));
     }
 
-    /** The point of 65 bytes, 0x04, x and y (SEC 1 §2.3.4); empty if it is no point of this curve. */
+    /** Decodes a 65-byte uncompressed point: 0x04, x, y (SEC 1 §2.3.4). Empty if it is not on this curve. */
     Optional<Point> point(byte[] uncompressed) {
         if (uncompressed.length != 1 + 2 * BYTES || uncompressed[0] != 4) {
             return Optional.empty();
@@ -58,7 +58,7 @@ record PrimeCurve(BigInteger p, BigInteger a, BigInteger b, BigInteger n, Point 
         return lies ? Optional.of(new Point(x, y)) : Optional.empty();
     }
 
-    /** A number of the field in 32 bytes, the highest first. */
+    /** Encodes a field element as 32 big-endian bytes. */
     static byte[] bytes(BigInteger number) {
         byte[] bytes = new byte[BYTES];
         byte[] shortest = number.toByteArray();

@@ -4,15 +4,15 @@ import java.util.List;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 
-/** The verification of proofs, RFC 9162 §2.1.3.2 and §2.1.4.2. */
+/** Verifies inclusion and consistency proofs, RFC 9162 §2.1.3.2 and §2.1.4.2. */
 public final class ProofVerifier {
 
     private ProofVerifier() {}
 
     /**
-     * Whether the proof shows that the leaf with this hash is number {@code index} in the tree.
+     * Returns whether the proof shows that the leaf is at {@code index} in the tree.
      *
-     * @param index from 0; anything outside the tree is refused
+     * @param index zero-based; an index outside the tree is rejected
      * @param leafHash {@link Rfc6962#leaf} of the entry
      */
     public static boolean includes(long index, Hash leafHash, List<Hash> proof, Head tree) {
@@ -42,8 +42,8 @@ public final class ProofVerifier {
     }
 
     /**
-     * Whether the proof shows that the older tree is a prefix of the newer one. An older tree without leaves proves
-     * nothing about the newer one, so size 0 is refused.
+     * Returns whether the proof shows that the older tree is a prefix of the newer one. An empty older tree proves
+     * nothing and is rejected.
      */
     public static boolean consistent(Head older, Head newer, List<Hash> proof) {
         if (older.size() < 1 || older.size() > newer.size()) {
@@ -55,7 +55,7 @@ public final class ProofVerifier {
         if (proof.isEmpty()) {
             return false;
         }
-        // A whole older tree is itself the first node; the proof leaves it out.
+        // If the older tree is complete, its root is the first node, which the proof omits.
         boolean whole = Long.bitCount(older.size()) == 1;
         long node = older.size() - 1;
         long last = newer.size() - 1;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.chancery.ledger.Measurement;
 import org.chancery.ledger.Salt;
 
-/** A reading with its salt, as a leaf of its entry's tree: an object of texts in canonical JSON (RFC 8785). */
+/** A reading and its salt, as a leaf of its entry's tree: a canonical JSON (RFC 8785) object of strings. */
 public record ReadingLine(Measurement reading, Salt salt) {
 
     public String render() {
@@ -18,7 +18,7 @@ public record ReadingLine(Measurement reading, Salt salt) {
                 + "\",\"value\":" + JsonText.quoted(reading.value()) + "}";
     }
 
-    /** @return empty if the line is not one as {@link #render} writes it */
+    /** @return empty unless the line is exactly as {@link #render} writes it */
     static Optional<ReadingLine> parse(String line) {
         return JsonText.object(line)
                 .flatMap(ReadingLine::of)

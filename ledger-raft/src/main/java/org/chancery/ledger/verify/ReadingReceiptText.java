@@ -9,10 +9,10 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 
 /**
- * The receipt of one reading taken apart, as this package's description lays it out.
+ * A parsed reading receipt; the package documentation describes the format.
  *
- * @param index its place among the events of its entry
- * @param proof inclusion proof in the tree that the entry tells of
+ * @param index the reading's position among its entry's events
+ * @param proof inclusion proof in the entry's event tree
  * @param entry the receipt of that entry
  */
 public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof, SideReceiptText entry) {
@@ -23,13 +23,13 @@ public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof,
         proof = List.copyOf(proof);
     }
 
-    /** Whether the file says that it is one. */
+    /** Returns whether the file starts with the reading receipt header. */
     static boolean begins(byte[] file) {
         byte[] first = (FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8);
         return file.length > first.length && Arrays.equals(file, 0, first.length, first, 0, first.length);
     }
 
-    /** Reads one that is written in the one way there is; says nothing about its truth yet. */
+    /** Parses a receipt in canonical form, without verifying it. */
     static ReadingReceiptText parse(byte[] file) throws MalformedTextException {
         if (file.length > ReceiptText.MAX_BYTES) {
             throw new MalformedTextException(1, Flaw.TOO_LONG);
@@ -58,7 +58,7 @@ public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof,
         return text.append('\n').append(entry.render()).toString();
     }
 
-    /** What it is worth if the receipt of its entry holds. */
+    /** Verifies the reading against its already verified entry. */
     Verdict under(Verdict.Anchored valid) {
         Hash leaf = new Hash(Rfc6962.leaf(line.render().getBytes(StandardCharsets.UTF_8)));
         return JsonText.object(valid.record())

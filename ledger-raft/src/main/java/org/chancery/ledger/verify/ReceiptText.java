@@ -10,13 +10,13 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Hash;
 
 /**
- * A receipt taken apart, as this package's description lays it out.
+ * A parsed receipt; the package documentation describes the format.
  *
  * @param record the log entry, one line
- * @param values what the record commits to: all of it, shown or withheld, or nothing
+ * @param values either all committed values, each disclosed or withheld, or none
  * @param index its leaf index
  * @param proof inclusion proof
- * @param checkpoint where the proof leads
+ * @param checkpoint the checkpoint that the proof leads to
  */
 public record ReceiptText(
         String record, List<CommittedValue> values, long index, List<Hash> proof, CheckpointNote checkpoint) {
@@ -35,7 +35,7 @@ public record ReceiptText(
         proof = List.copyOf(proof);
     }
 
-    /** Reads a receipt; says nothing about its truth yet. */
+    /** Parses a receipt, without verifying it. */
     public static ReceiptText parse(byte[] file) throws MalformedTextException {
         if (file.length > MAX_BYTES) {
             throw new MalformedTextException(1, Flaw.TOO_LONG);
@@ -63,7 +63,7 @@ public record ReceiptText(
         }
     }
 
-    /** No key signs a receipt twice: a line could be added and nobody would notice. */
+    /** Rejects two signatures by one key, since a line could otherwise be added undetected. */
     private static void requireOneLineEach(SignedNote note) throws MalformedTextException {
         long keys = note.signatures().stream()
                 .map(line -> line.name() + "+" + line.keyId())
@@ -125,7 +125,7 @@ public record ReceiptText(
         return proof;
     }
 
-    /** Takes a text line by line; what has no newline at its end is no line. */
+    /** Reads a text line by line; every line must end in a newline. */
     static final class Lines {
         private final String text;
         private int position;

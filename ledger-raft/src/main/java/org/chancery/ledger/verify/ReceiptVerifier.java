@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.ledger.Hash;
 
-/** Checks receipts against the verifier keys of logs that are trusted. Holds no other state; any thread may use it. */
+/** Verifies receipts against the keys of trusted logs. Immutable and thread-safe. */
 public final class ReceiptVerifier {
 
     private final Trust trust;
 
-    /** Trusts these logs and asks for no witness; who cosigned is not checked. */
+    /** Trusts these logs, without requiring or checking cosignatures. */
     public ReceiptVerifier(List<VerifierKey> logs) {
         this(Trust.in(logs));
     }
 
-    /** Trusts these logs, and believes their checkpoints only if the policy's witnesses cosigned as it wants. */
+    /** Trusts these logs, and accepts only checkpoints that meet the witness policy. */
     public ReceiptVerifier(List<VerifierKey> logs, WitnessPolicy policy) {
         this(Trust.in(logs, policy));
     }
@@ -25,12 +25,12 @@ public final class ReceiptVerifier {
         this.trust = trust;
     }
 
-    /** The same trust, in the light of a history besides. */
+    /** Returns a verifier that also applies the key history. */
     ReceiptVerifier inTheLightOf(KeyHistory history) {
         return history.receipts().isEmpty() ? this : new ReceiptVerifier(trust.inTheLightOf(history));
     }
 
-    /** Checks the bytes of a {@code .receipt} file or of the page of a case. */
+    /** Verifies a {@code .receipt} file or a case's proof page. */
     public Verdict verify(byte[] file) {
         if (PageText.looksLike(file)) {
             return new PageVerifier(this).verify(file);
@@ -47,7 +47,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    /** The main ledger's word for the side ledger first, then the side ledger's for the record. */
+    /** Verifies the anchor in the main ledger, then the record in the side ledger. */
     private Verdict side(SideReceiptText receipt) {
         Verdict anchored = verify(receipt.anchored());
         if (!(anchored instanceof Verdict.Valid valid)) {
@@ -59,7 +59,7 @@ public final class ReceiptVerifier {
                 : new Verdict.Altered(Verdict.Part.ANCHOR, receipt.log());
     }
 
-    /** A receipt that is written in the one way there is; whether anything in it holds is not asked. */
+    /** Parses a receipt in canonical form, without verifying it. */
     static ReceiptText read(byte[] file) throws MalformedTextException {
         ReceiptText receipt = ReceiptText.parse(file);
         if (!Arrays.equals(receipt.render().getBytes(StandardCharsets.UTF_8), file)) {
@@ -69,10 +69,9 @@ public final class ReceiptVerifier {
     }
 
     /**
-     * The same in the light of other records.
+     * Verifies a file, taking other records into account.
      *
-     * @param others valid receipts: if one says that the case's status became another one, this receipt or page is
-     *     revoked
+     * @param others valid receipts; if one shows a later change of the case's status, this receipt or page is revoked
      */
     public Verdict verify(byte[] file, List<Verdict.Valid> others) {
         return LaterStatus.of(verify(file), others);
@@ -95,7 +94,7 @@ public final class ReceiptVerifier {
         if (NodeSignature.isForged(receipt.record())) {
             return new Verdict.Altered(Verdict.Part.NODE);
         }
-        // A receipt may leave the values out altogether; one that tells of any tells of all.
+        // A receipt lists either all values or none.
         Optional<Verdict.Altered> problem = receipt.values().isEmpty()
                 ? Optional.empty()
                 : CommitmentCheck.of(receipt.record()).problem(receipt.values());
@@ -108,8 +107,8 @@ public final class ReceiptVerifier {
     }
 
     /**
-     * Whether this is the key that counts among those that signed a valid receipt. Who trusts no Ed25519 key of the log
-     * cannot tell that of one; then it must have signed all the same. Of a shard it is named as the main ledger's.
+     * Returns whether this is the primary key that signed a valid receipt. If no Ed25519 key of the log is trusted, it
+     * is enough that the key signed. For a shard, the key has the main ledger's name.
      */
     boolean isSigner(String receipt, String key) throws MalformedTextException {
         ReceiptText text = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
@@ -130,7 +129,7 @@ public final class ReceiptVerifier {
         }
     }
 
-    /** The trusted keys of the log that signed a receipt, the one that counts first; none if it is not believed. */
+    /** Returns the trusted log keys that signed the receipt, the primary one first; none if it is rejected. */
     List<VerifierKey> signers(ReceiptText receipt) {
         return LogSignatures.of(receipt.checkpoint(), trust).signers();
     }

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 /** The hashes of the Merkle tree, RFC 6962 §2.1 and RFC 9162 §2.1.1, with SHA-256. */
 public final class Rfc6962 {
 
-    /** Only copied: looking for the provider each time would cost as much as the hash of a node. */
+    /** A prototype to clone: a provider lookup costs as much as hashing a node. */
     private static final MessageDigest SHA_256 = newSha256();
 
     private static final byte LEAF = 0;
@@ -34,7 +34,7 @@ public final class Rfc6962 {
         return sha256().digest();
     }
 
-    /** Plain SHA-256, of what is no node of a tree. */
+    /** Plain SHA-256, without a domain prefix. */
     public static byte[] sha256(byte[] data) {
         return sha256().digest(data);
     }
@@ -43,7 +43,7 @@ public final class Rfc6962 {
         try {
             return (MessageDigest) SHA_256.clone();
         } catch (CloneNotSupportedException e) {
-            return newSha256(); // a provider that was put before Java's own
+            return newSha256(); // a third-party provider that cannot clone
         }
     }
 

@@ -11,26 +11,25 @@ import java.util.OptionalLong;
 import org.chancery.ledger.Sealing;
 
 /**
- * Who must state that a case went as its model allows before it is sealed, and how many of them: a file of lines, each
- * once but for {@code judge}; empty lines and lines that begin with {@code #} are passed over.
+ * Specifies which witnesses, and how many, must attest a case's conformance before it is certified. Each directive
+ * except {@code judge} appears once; empty lines and lines starting with {@code #} are ignored.
  *
  * <pre>
  * log    chancery.example/main                                    the log's origin
- * judge  court  court.example/witness/lawfulness+1a2b3c4d+AZ…     a name in this file, and the key of its statements
+ * judge  court  court.example/witness/lawfulness+1a2b3c4d+AZ…     a local name and the witness's conformance key
  * judge  audit  audit.example/witness/lawfulness+0badcafe+AX…
- * needed 2                                                        how many of them
+ * needed 2                                                        the number required
  * </pre>
- *
- * Keys of one key name are those of one witness, which has changed its key: of what it signed with any of them the newest
+ * Keys with the same key name belong to one witness that has rotated its key; its latest certificate under any of them
  * counts.
  *
- * @param origin of the log
- * @param judges by name, in the order of the file
- * @param needed from 1 to the number of their witnesses
+ * @param origin the log's name
+ * @param judges keys by local name, in file order
+ * @param needed from 1 to the number of witnesses
  */
 public record SealPolicy(String origin, Map<String, VerifierKey> judges, int needed) {
 
-    /** @throws IllegalArgumentException if nobody, or more than there are, must sign */
+    /** @throws IllegalArgumentException if the required number is below 1 or exceeds the number of witnesses */
     public SealPolicy {
         judges = Collections.unmodifiableMap(new LinkedHashMap<>(judges));
         if (needed < 1 || needed > witnesses(judges)) {
@@ -96,12 +95,12 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
         }
     }
 
-    /** The same judges for the cases of a shard of this log; for any other log this policy as it is. */
+    /** Returns this policy applied to a shard of its log; unchanged for any other log. */
     public SealPolicy about(String log) {
         return Siblings.covers(origin, log) ? new SealPolicy(log, judges, needed) : this;
     }
 
-    /** The file that says this. */
+    /** Returns the policy file's content. */
     public String text() {
         StringBuilder text = new StringBuilder("log ").append(origin).append('\n');
         judges.forEach((name, key) -> text.append("judge ")
@@ -112,7 +111,7 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
         return text.append("needed ").append(needed).append('\n').toString();
     }
 
-    /** The name of the judge who signed this certificate of a case of the log; empty if none of the policy did. */
+    /** Returns the local name of the policy witness that signed this certificate for the log, if any. */
     public Optional<String> signer(CaseCertificateNote certificate) {
         return judges.entrySet().stream()
                 .filter(judge -> certificate.origin().equals(origin) && certificate.signedBy(judge.getValue()))
@@ -121,8 +120,8 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
     }
 
     /**
-     * The newest certificate of each witness about this case that covers its last entry, by its name in the policy. One that
-     * was judged up to there and ends before, or whose verdict contradicts its findings, is none.
+     * Returns each witness's latest certificate that covers the case's last entry, by local name. Certificates that end
+     * the case earlier, or whose verdict contradicts their findings, are ignored.
      *
      * @param lastLeaf index of the case's last entry
      */
@@ -140,7 +139,7 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
         return standing;
     }
 
-    /** Under which of its names the witness that has this one stands there. */
+    /** Finds the name under which the same witness appears in the map. */
     private Optional<String> ofSameWitness(String name, Map<String, CaseCertificateNote> standing) {
         String witness = judges.get(name).name();
         return standing.keySet().stream()
@@ -148,16 +147,16 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
                 .findFirst();
     }
 
-    /** What these certificates come to, see {@link #standing}. */
+    /** Evaluates the certificates; see {@link #standing}. */
     public Sealing on(String caseName, long lastLeaf, List<CaseCertificateNote> certificates) {
         return on(caseName, lastLeaf, certificates, List.of());
     }
 
     /**
-     * What these certificates come to, see {@link #standing}.
+     * Evaluates the certificates; see {@link #standing}.
      *
-     * @param refused what was signed of cases and does not count. Whoever signed the like after what stands has taken
-     *     that back; and one that saw a deviation is heard even so.
+     * @param refused signed certificates that do not count. A later one retracts its witness's accepted certificate,
+     *     and one that reports a deviation still vetoes.
      */
     public Sealing on(
             String caseName, long lastLeaf, List<CaseCertificateNote> certificates, List<CaseCertificateNote> refused) {
@@ -173,7 +172,7 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
                 Map.of(),
                 Optional.empty(),
                 Optional.empty());
-        return told.isDisputed() // one that saw a deviation is not outvoted
+        return told.isDisputed() // a witness that saw a deviation cannot be outvoted
                 ? told
                 : told.since(told.signatures().stream()
                         .filter(told::counts)
@@ -183,7 +182,7 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
                         .findFirst());
     }
 
-    /** The certificates that {@link #on} goes by. */
+    /** Returns the certificates on which {@link #on} bases its result. */
     public List<CaseCertificateNote> counting(
             String caseName, long lastLeaf, List<CaseCertificateNote> certificates, List<CaseCertificateNote> refused) {
         Map<String, CaseCertificateNote> standing = standing(caseName, lastLeaf, certificates);
@@ -194,7 +193,7 @@ public record SealPolicy(String origin, Map<String, VerifierKey> judges, int nee
                 .toList();
     }
 
-    /** What each witness has signed since what stands of it, and what does not count: the newest. */
+    /** Returns each witness's latest rejected certificate, if it is newer than its accepted one. */
     private Map<String, CaseCertificateNote> takenBack(
             String caseName, Map<String, CaseCertificateNote> standing, List<CaseCertificateNote> refused) {
         Map<String, CaseCertificateNote> newer = new LinkedHashMap<>();

@@ -5,14 +5,14 @@ import java.util.stream.Stream;
 import org.chancery.ledger.SideLedgers;
 
 /**
- * The logs of one group: their names differ in the last part only, as {@code chancery.example/main} and {@code
- * chancery.example/east} do. They are signed with the same keys, each by its own name, and have the same witnesses.
+ * Naming rules for the logs of one group, which differ only in the last segment, as in {@code chancery.example/main}
+ * and {@code chancery.example/east}. They share their witnesses and keys, each signing under its own name.
  */
 public final class Siblings {
 
     private Siblings() {}
 
-    /** The log of this name beside that one. */
+    /** Returns the origin of the log's sibling with this name. */
     public static String of(String log, String name) {
         return log.substring(0, log.lastIndexOf('/') + 1) + name;
     }
@@ -23,8 +23,8 @@ public final class Siblings {
     }
 
     /**
-     * These keys, and under a log's name those that are of a log beside it. A log that has a key among them borrows
-     * none: whoever names keys of two logs does not let the one sign for the other.
+     * Returns the trusted keys, plus those of sibling logs renamed for this log. If the log has its own trusted key,
+     * none is added, so that separately listed logs cannot sign for each other.
      */
     public static List<VerifierKey> keys(List<VerifierKey> trusted, String log) {
         if (trusted.stream().anyMatch(key -> key.name().equals(log))) {
@@ -35,7 +35,7 @@ public final class Siblings {
         return Stream.concat(trusted.stream(), borrowed).distinct().toList();
     }
 
-    /** Whether the other one is this log, or is named as a ledger beside it. */
+    /** Returns whether the other log is this one or is named as its side ledger. */
     public static boolean covers(String log, String other) {
         return log.equals(other) || name(other).matches(SideLedgers.NAME) && other.equals(of(log, name(other)));
     }

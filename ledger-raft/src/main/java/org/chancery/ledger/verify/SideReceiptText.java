@@ -8,13 +8,13 @@ import org.chancery.ledger.Anchor;
 import org.chancery.ledger.Hash;
 
 /**
- * The receipt of a side ledger's record taken apart, as this package's description lays it out.
+ * A parsed side ledger receipt; the package documentation describes the format.
  *
  * @param record the side ledger's entry, one line
  * @param log the side ledger's name
  * @param index the entry's leaf index there
- * @param proof inclusion proof in the tree that the main ledger tells of
- * @param anchored the main ledger's receipt of the entry that tells of it
+ * @param proof inclusion proof in the anchored tree
+ * @param anchored receipt of the main ledger entry that holds the anchor
  */
 public record SideReceiptText(String record, String log, long index, List<Hash> proof, ReceiptText anchored) {
 
@@ -25,13 +25,13 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
         proof = List.copyOf(proof);
     }
 
-    /** Whether the file says that it is one. */
+    /** Returns whether the file starts with the side receipt header. */
     public static boolean begins(byte[] file) {
         byte[] first = (FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8);
         return file.length > first.length && Arrays.equals(file, 0, first.length, first, 0, first.length);
     }
 
-    /** Reads one that is written in the one way there is; says nothing about its truth yet. */
+    /** Parses a receipt in canonical form, without verifying it. */
     public static SideReceiptText parse(byte[] file) throws MalformedTextException {
         if (file.length > ReceiptText.MAX_BYTES) {
             throw new MalformedTextException(1, Flaw.TOO_LONG);
@@ -77,7 +77,7 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
         return text.append('\n').append(anchored.render()).toString();
     }
 
-    /** What it is worth if the main ledger's part of it is valid. */
+    /** Verifies the record against the already verified main ledger entry. */
     Verdict under(Verdict.Valid valid) {
         Optional<Anchor> anchor = Anchor.in(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
                 .filter(one -> one.log().equals(log) && one.isBeside(valid.origin()))

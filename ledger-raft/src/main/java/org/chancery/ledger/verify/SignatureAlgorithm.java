@@ -8,21 +8,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a log signs a note. A key has exactly one algorithm: its identifier stands before the key in the key's text and
- * goes into the key id of every signature line, so nothing in a line can choose how it is checked.
+ * The algorithms with which a log signs notes. Each key has exactly one: its identifier precedes the key in the text
+ * form, and a signature line only refers to a key, so it cannot choose how it is verified.
  *
  * <table>
  * <caption>Identifiers, keys, signatures and key ids</caption>
- * <tr><th>algorithm<th>identifier<th>key<th>signature<th>key id: first four bytes of</tr>
- * <tr><td>Ed25519<td>0x01<td>32 bytes, RFC 8032<td>64 bytes<td>SHA-256(name, 0x0A, identifier, key)</tr>
- * <tr><td>ECDSA on P-256 with SHA-256<td>0x02<td>SubjectPublicKeyInfo, DER, uncompressed point<td>DER<td>SHA-256(key)</tr>
- * <tr><td>SM2 with SM3<td>0xff and the ASCII text 1.2.156.10197.1.501<td>uncompressed point, 65 bytes<td>DER
- *     <td>SHA-256(name, 0x0A, identifier, key)</tr>
+ *   <tr><th>algorithm<th>identifier<th>key<th>signature<th>key id: first four bytes of</tr>
+ *   <tr><td>Ed25519<td>0x01<td>32 bytes, RFC 8032<td>64 bytes<td>SHA-256(name, 0x0A, identifier, key)</tr>
+ *   <tr><td>ECDSA on P-256 with SHA-256<td>0x02<td>SubjectPublicKeyInfo, DER, uncompressed
+ *       point<td>DER<td>SHA-256(key)</tr>
+ *   <tr><td>SM2 with SM3<td>0xff and the ASCII text 1.2.156.10197.1.501<td>uncompressed point, 65 bytes<td>DER
+ *       <td>SHA-256(name, 0x0A, identifier, key)</tr>
  * </table>
  *
- * <p>0x01 and 0x02 are those of C2SP signed-note, "Signature types"; it gives none to SM2 and wants 0xff with a long
- * name then: here the OID of SM2 signatures with SM3 (GM/T 0006). SM2 uses the standard's usual signer identity
- * {@code 1234567812345678} (GM/T 0009, 10). DER is a SEQUENCE of two INTEGERs, each in its shortest form.
+ * <p>0x01 and 0x02 are defined in C2SP signed-note, "Signature types". It assigns none to SM2, which therefore uses
+ * 0xff and a long identifier: the OID of SM2 with SM3 (GM/T 0006). SM2 uses the default signer identity
+ * {@code 1234567812345678} (GM/T 0009, 10). DER is a SEQUENCE of two minimally encoded INTEGERs.
  */
 public enum SignatureAlgorithm {
     ED25519("ed25519", new byte[] {1}),
@@ -42,14 +43,14 @@ public enum SignatureAlgorithm {
         return label;
     }
 
-    /** By {@link #label}. */
+    /** Finds an algorithm by {@link #label}. */
     public static Optional<SignatureAlgorithm> of(String label) {
         return Stream.of(values()).filter(each -> each.label.equals(label)).findFirst();
     }
 
     /**
-     * Whether the key made this signature over the message, as the algorithm's standard says: for P-256 that is any of
-     * the two values of s ({@link #isOnlyForm} tells them apart). False also for what is no key or no signature at all.
+     * Verifies a signature according to the algorithm's standard; for P-256 both values of s are accepted (see
+     * {@link #isOnlyForm}). Returns false for a malformed key or signature.
      *
      * @param publicKey as in the table above
      * @param signature as in the table above
@@ -64,8 +65,8 @@ public enum SignatureAlgorithm {
     }
 
     /**
-     * Whether nobody can write the same signature differently without the private key. For P-256 that is the one with s
-     * in the lower half; our logs write no other, and a note's line with the other one is refused.
+     * Returns whether the signature is in its non-malleable form. For P-256 that means low s; our logs write only this
+     * form, and notes with the other are rejected.
      */
     public boolean isOnlyForm(byte[] signature) {
         return this != P256
@@ -74,7 +75,7 @@ public enum SignatureAlgorithm {
                         .isPresent();
     }
 
-    /** Whether these bytes are a public key of this algorithm: for curves, a point that lies on them. */
+    /** Returns whether the bytes are a public key of this algorithm; P-256 and SM2 points must be on the curve. */
     public boolean isKey(byte[] publicKey) {
         return switch (this) {
             case ED25519 -> publicKey.length == Ed25519.KEY_LENGTH;
@@ -83,7 +84,7 @@ public enum SignatureAlgorithm {
         };
     }
 
-    /** Identifier and key, as a key's text has them in base64. */
+    /** Returns the identifier followed by the key: the base64 part of a key's text form. */
     byte[] typed(byte[] publicKey) {
         return ByteBuffer.allocate(identifier.length + publicKey.length)
                 .put(identifier)
@@ -91,7 +92,7 @@ public enum SignatureAlgorithm {
                 .array();
     }
 
-    /** What a key's text holds in base64, taken apart. */
+    /** The decoded base64 part of a key's text form. */
     record Typed(SignatureAlgorithm algorithm, byte[] publicKey) {}
 
     static Optional<Typed> typedKey(byte[] typed) {

@@ -21,8 +21,8 @@ public record SignedNote(String text, List<Signature> signatures) {
      * One signature line.
      *
      * @param name the key's name
-     * @param keyId the first four bytes that name the key further
-     * @param bytes the signature itself
+     * @param keyId the four-byte key id
+     * @param bytes the signature
      */
     public record Signature(String name, int keyId, byte[] bytes) {
 
@@ -40,7 +40,7 @@ public record SignedNote(String text, List<Signature> signatures) {
         signatures = List.copyOf(signatures);
     }
 
-    /** Reads a note; says nothing about its signatures yet. */
+    /** Parses a note, without verifying its signatures. */
     public static SignedNote parse(String note) throws MalformedTextException {
         requireNoControls(note);
         int split = note.lastIndexOf("\n\n");
@@ -81,7 +81,7 @@ public record SignedNote(String text, List<Signature> signatures) {
         return note.toString();
     }
 
-    /** Not empty, without Unicode spaces, plus signs and control characters. */
+    /** Returns whether the name is non-empty and free of Unicode spaces, plus signs and control characters. */
     public static boolean isKeyName(String name) {
         return !name.isEmpty()
                 && name.codePoints()

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The check of SM2 signatures, GB/T 32918.2-2016 §7, with SM3 and the usual signer identity. The JDK has neither; this
- * is small because it only ever computes with what everybody may see.
+ * Verifies SM2 signatures (GB/T 32918.2-2016 §7) with SM3 and the default signer identity. The JDK has neither
+ * algorithm; this implementation is small because it handles only public data.
  */
 final class Sm2 {
 
@@ -32,7 +32,7 @@ final class Sm2 {
                         .isPresent();
     }
 
-    /** Z of §5.5: who signs, on which curve, with which key. */
+    /** Computes Z of §5.5: the hash of signer identity, curve and public key. */
     private static byte[] identity(PrimeCurve.Point key, byte[] signer) {
         PrimeCurve curve = PrimeCurve.SM2;
         int bits = signer.length * Byte.SIZE;

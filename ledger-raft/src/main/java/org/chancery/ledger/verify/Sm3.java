@@ -8,7 +8,7 @@ final class Sm3 {
 
     private static final int BLOCK = 64;
     private static final int ROUNDS = 64;
-    /** From this round on, the other constant and the other functions hold. */
+    /** The first round that uses the second constant and Boolean functions. */
     private static final int LATER = 16;
 
     private static final int[] START = {
@@ -17,7 +17,7 @@ final class Sm3 {
 
     private Sm3() {}
 
-    /** Of these parts, one behind the other. */
+    /** Hashes the concatenation of the parts. */
     static byte[] of(byte[]... parts) {
         long length = Stream.of(parts).mapToLong(part -> part.length).sum();
         // §5.2: a one bit, zeroes, and the number of bits in 64 bits
@@ -38,7 +38,7 @@ final class Sm3 {
         return digest.array();
     }
 
-    /** §5.3.2: a block and what is spread of it. */
+    /** Message expansion, §5.3.2. */
     private static int[] words(ByteBuffer in) {
         int[] words = new int[ROUNDS + 4];
         for (int j = 0; j < LATER; j++) {

@@ -14,10 +14,12 @@ import org.chancery.ledger.Judgement;
 import org.chancery.ledger.verify.StatementVerifier.Outcome;
 
 /**
- * {@code verify STATEMENT [--findings LIST] [--entry N] [--key VKEY | --key-file FILE] [--model FILE]}: checks a witness's statement of
- * lawfulness without a server. {@code --model} names a BPMN file that calls the listed elements by their names. Trusts the keys of judges in {@code ./data/sealing.policy} unless told others, see
- * {@link JudgeKeys}. Exit code 0: genuine, and it lists nothing (of entry N, counted from 0); 1: not genuine, or it does
- * not speak of entry N; 2: could not be checked; 3: genuine, and it lists deviations or what was not judged.
+ * {@code verify STATEMENT [--findings LIST] [--entry N] [--key VKEY | --key-file FILE] [--model FILE]}: verifies a
+ * witness's conformance statement offline. {@code --model} gives a BPMN file for element names. By default it trusts
+ * the keys in {@code ./data/sealing.policy}; see {@link JudgeKeys}.
+ *
+ * <p>Exit codes: 0 authentic, with no findings (for the zero-based entry N); 1 not authentic, or entry N is not
+ * covered; 2 could not be checked; 3 authentic, with deviations or unchecked entries.
  */
 final class StatementCommand {
 
@@ -51,7 +53,7 @@ final class StatementCommand {
         private Optional<Path> model = Optional.empty();
     }
 
-    /** Whether the command line is about a statement: by its options, or by what its first file begins with. */
+    /** Returns whether the arguments refer to a statement, by their options or the first file's header. */
     static boolean isMeant(Path folder, List<String> arguments) {
         if (arguments.contains(FINDINGS) || arguments.contains(ENTRY)) {
             return true;
@@ -73,7 +75,7 @@ final class StatementCommand {
         try (var in = Files.newInputStream(file)) {
             return Arrays.equals(in.readNBytes(BEGIN.length), BEGIN);
         } catch (IOException e) {
-            return false; // whoever reads it next says so
+            return false; // reported when the file is next read
         }
     }
 
@@ -145,7 +147,7 @@ final class StatementCommand {
         return unknown || !listed.isEmpty() ? LISTED : LAWFUL;
     }
 
-    /** The line as it is signed; then what the model calls its element, which no statement proves. */
+    /** Prints the signed line, then the element's name from the model, which the statement does not prove. */
     private void listed(Judgement one, ModelNames model) {
         out.println("  " + Words.harmless(Findings.text(List.of(one)).strip()));
         String element = element(one);
@@ -241,7 +243,7 @@ final class StatementCommand {
         return keys;
     }
 
-    /** At most one byte more than may be: the rest of a longer file changes nothing. */
+    /** Reads at most one byte past the limit, which is enough to detect an oversized file. */
     private static byte[] read(Path file, int most) throws NotChecked {
         try (var in = Files.newInputStream(file)) {
             return in.readNBytes(most + 1);

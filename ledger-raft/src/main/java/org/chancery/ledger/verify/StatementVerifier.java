@@ -8,8 +8,8 @@ import java.util.Optional;
 import org.chancery.ledger.Judgement;
 
 /**
- * Checks a witness's statement of lawfulness ({@link LawfulnessNote}), and the list of findings it was signed with,
- * without a server. Any one of the trusted keys may have signed it; lines of other keys count for nothing.
+ * Verifies a witness's conformance statement ({@link LawfulnessNote}) and its findings offline. Any one trusted key may
+ * have signed it; other signatures are ignored.
  */
 public final class StatementVerifier {
 
@@ -21,36 +21,36 @@ public final class StatementVerifier {
 
     private final List<VerifierKey> trusted;
 
-    /** @param trusted keys that witnesses sign statements of lawfulness with, and nothing else */
+    /** @param trusted the witnesses' dedicated conformance keys */
     public StatementVerifier(List<VerifierKey> trusted) {
         this.trusted = List.copyOf(trusted);
     }
 
-    /** What became of the check. */
+    /** The result of the verification. */
     public sealed interface Outcome {
 
         /**
-         * The signer stated this.
+         * The statement is authentic.
          *
          * @param findings the list; empty if none was given
          */
         record Genuine(VerifierKey signer, LawfulnessNote note, Optional<List<Judgement>> findings)
                 implements Outcome {}
 
-        /** The statement is not as its signer made it. */
+        /** The statement was altered after signing. */
         record Altered(String signer) implements Outcome {}
 
-        /** The list is not the one it was signed with: something was added, left out, changed or moved. */
+        /** The findings differ from the signed list: one was added, removed, changed or moved. */
         record OtherList(LawfulnessNote note) implements Outcome {}
 
         /** No trusted key signed it. */
         record UnknownSigner(String name) implements Outcome {}
 
-        /** @param list whether it is the list that is no list; else the statement is none */
+        /** @param list true if the findings list is malformed, false if the statement is */
         record Malformed(boolean list, int line, Flaw why) implements Outcome {}
     }
 
-    /** @param findings the list as it was served; empty to check the statement alone */
+    /** @param findings the list as served; empty to verify only the statement */
     public Outcome verify(byte[] statement, Optional<byte[]> findings) {
         LawfulnessNote note;
         try {
@@ -70,7 +70,7 @@ public final class StatementVerifier {
         String text = text(statement, MAX_BYTES);
         LawfulnessNote note = LawfulnessNote.parse(text);
         if (!note.note().render().equals(text)) {
-            throw new MalformedTextException(1, Flaw.NOT_A_STATEMENT); // another form of the same
+            throw new MalformedTextException(1, Flaw.NOT_A_STATEMENT); // not in canonical form
         }
         return note;
     }
@@ -87,7 +87,7 @@ public final class StatementVerifier {
             List<Judgement> list = Findings.parse(text);
             return note.lists(list)
                     ? new Outcome.Genuine(signer, note, Optional.of(list))
-                    : new Outcome.OtherList(note); // it counts otherwise than its own list
+                    : new Outcome.OtherList(note); // the signed counts do not match the list
         } catch (MalformedTextException e) {
             return new Outcome.Malformed(true, e.line(), e.flaw());
         }

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the public part of a record tells, for who looks for one kind of transition. */
+/** Extracts transitions from a record's public part. */
 public final class Transitions {
 
     private Transitions() {}
 
-    /** Its transitions of this type, each by its members; none if it is no record. */
+    /** Returns the fields of each transition of this type; none if the bytes are not a record. */
     public static List<Map<String, Object>> of(String type, byte[] publicPart) {
         return all(publicPart).stream()
                 .filter(one -> type.equals(one.get("type")))
                 .toList();
     }
 
-    /** By the name of a shard, the last of its leaves that they cite with {@code shard}, {@code entry} and {@code hash}. */
+    /** Returns, per shard, the last leaf cited with {@code shard}, {@code entry} and {@code hash}. */
     public static Map<String, Long> cited(byte[] publicPart) {
         Map<String, Long> last = new TreeMap<>();
         for (Map<String, Object> one : all(publicPart)) {
@@ -30,7 +30,7 @@ public final class Transitions {
         return last;
     }
 
-    /** Whether they were too many for the public part, which then holds their hash. */
+    /** Returns whether the transitions were too large for the public part, which then holds only their hash. */
     public static boolean areWithheld(byte[] publicPart) {
         return members(publicPart).containsKey("transitionsHash");
     }
@@ -39,7 +39,7 @@ public final class Transitions {
         return JsonText.object(new String(publicPart, StandardCharsets.UTF_8)).orElse(Map.of());
     }
 
-    @SuppressWarnings("unchecked") // members of JSON objects are texts
+    @SuppressWarnings("unchecked") // JSON object keys are strings
     private static List<Map<String, Object>> all(byte[] publicPart) {
         Object told = members(publicPart).getOrDefault("transitions", List.of());
         return told instanceof List<?> list

@@ -6,15 +6,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What somebody who checks receipts takes as given, and what follows from it.
+ * A receipt verifier's trust settings, and the keys derived from them.
  *
- * @param given keys of the logs that are trusted; a log may have one of each algorithm and more
- * @param history what became of these keys
- * @param policy which witnesses must have cosigned
- * @param required algorithms of which a trusted key of the log must have signed, besides whatever else did
- * @param officers who may order what becomes of the keys; empty: the history is believed on the word of the log's keys
- * @param logs the keys that are trusted in the light of the history
- * @param limits up to where those of the keys count that ended
+ * @param given the directly trusted log keys; a log may have several
+ * @param history the history of those keys
+ * @param policy the required witness cosignatures
+ * @param required algorithms with which a trusted log key must have signed
+ * @param officers the officers who must authorise key events; if empty, the log's signature suffices
+ * @param logs the trusted keys after applying the history
+ * @param limits the validity limits of revoked keys
  */
 public record Trust(
         List<VerifierKey> given,
@@ -34,42 +34,42 @@ public record Trust(
         logs = List.copyOf(logs);
     }
 
-    /** These logs alone; who cosigned is not checked. */
+    /** Trusts these logs, without checking cosignatures. */
     public static Trust in(List<VerifierKey> logs) {
         return in(logs, NOBODY);
     }
 
-    /** These logs, if the policy's witnesses cosigned as it wants. */
+    /** Trusts these logs, subject to the witness policy. */
     public static Trust in(List<VerifierKey> logs, WitnessPolicy policy) {
         return new Trust(logs, KeyHistory.NONE, policy, Set.of(), Optional.empty(), logs, KeyLimits.NONE);
     }
 
-    /** The same, but only with signatures of all these algorithms. */
+    /** Returns a copy that requires signatures with all these algorithms. */
     public Trust demanding(Set<SignatureAlgorithm> algorithms) {
         return new Trust(given, history, policy, algorithms, officers, given, KeyLimits.NONE).settled();
     }
 
-    /** The same, but what a history says of keys counts only if these officers ordered it. */
+    /** Returns a copy that accepts only key events authorised by these officers. */
     public Trust orderedBy(Officers asked) {
         return new Trust(given, history, policy, required, Optional.of(asked), given, KeyLimits.NONE).settled();
     }
 
-    /** The same in the light of what became of the keys, besides what is known of that. */
+    /** Returns a copy that also applies this key history. */
     public Trust inTheLightOf(KeyHistory more) {
         return new Trust(given, history.and(more), policy, required, officers, given, KeyLimits.NONE).settled();
     }
 
-    /** Whether a key in the name of this very log is trusted. */
+    /** Returns whether a key with exactly this log's name is trusted. */
     boolean names(String origin) {
         return logs.stream().anyMatch(key -> key.name().equals(origin));
     }
 
-    /** The trusted keys; for a shard that has none of its own among them, also its main ledger's under its name. */
+    /** Returns the trusted keys; for a shard without its own, also the main ledger's keys under the shard's name. */
     List<VerifierKey> keysFor(String origin) {
         return Siblings.keys(logs, origin);
     }
 
-    /** The trusted keys that are this one, by its own name or by that of its main ledger. */
+    /** Returns the trusted keys equal to this one, under its own name or its main ledger's. */
     Stream<VerifierKey> sourcesOf(VerifierKey key) {
         return logs.stream()
                 .filter(known -> Siblings.covers(known.name(), key.name())
@@ -84,7 +84,7 @@ public record Trust(
         return new Trust(given, history, policy, required, officers, keys, newLimits);
     }
 
-    /** Knows the witnesses, and wants nobody. */
+    /** Returns a copy that recognises the witnesses but requires no cosignatures or extra algorithms. */
     Trust withoutWitnesses() {
         WitnessPolicy any = new WitnessPolicy(policy.logs(), policy.witnesses(), NOBODY.quorum());
         return new Trust(given, history, any, Set.of(), officers, logs, limits);

@@ -9,7 +9,7 @@ import org.chancery.ledger.CommittedValue.Opened;
 import org.chancery.ledger.CommittedValue.Personal;
 import org.chancery.ledger.Salt;
 
-/** One line of a receipt that tells of a value its record commits to: an object in canonical JSON (RFC 8785). */
+/** Formats and parses the receipt line for a committed value: a canonical JSON (RFC 8785) object. */
 final class ValueLine {
 
     private static final Set<String> WITHHELD = Set.of("name", "transition");
@@ -39,7 +39,7 @@ final class ValueLine {
         return line.append('}').toString();
     }
 
-    /** @return empty if the line is not one as {@link #render} writes it */
+    /** @return empty unless the line is exactly as {@link #render} writes it */
     static Optional<CommittedValue> parse(String line) {
         return JsonText.object(line)
                 .flatMap(ValueLine::value)
@@ -76,7 +76,7 @@ final class ValueLine {
                 : Optional.empty();
     }
 
-    /** Between case, field and text stands a NUL: were there others, two of these could have one commitment. */
+    /** Rejects NUL, which separates case, field and text; otherwise two inputs could share a commitment. */
     private static Optional<String> part(Map<?, ?> members, String name) {
         return text(members, name).filter(text -> text.indexOf('\0') < 0);
     }

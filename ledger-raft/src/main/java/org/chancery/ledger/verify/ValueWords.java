@@ -16,16 +16,16 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.CommittedValue.Opened;
 
 /**
- * Values in words, for reading only: what is checked is the text as it was committed to. A variable is committed to as
- * the engine's type, a colon and text; a decision's input or output as JSON; a personal field as a commitment of its
- * own, in base64url. What has none of these forms, or a type that is not known here, is shown as it is.
+ * Formats committed values for display; verification always uses the raw text. A variable is committed as the engine's
+ * type, a colon and text; a decision input or output as JSON; a personal field as a nested base64url commitment. Other
+ * forms and unknown types are shown unchanged.
  *
- * @param zone in which times are told; they name it
- * @param titles {@code field.<name>} and {@code option.<name>.<value>} of the case's files; none for a receipt
+ * @param zone the time zone, shown with each time
+ * @param titles {@code field.<name>} and {@code option.<name>.<value>} from the case's files; none for a receipt
  */
 record ValueWords(Words words, ZoneId zone, Map<String, String> titles) {
 
-    /** An amount of money has two decimals; a number without is as often a code of somebody or something. */
+    /** A monetary amount has two decimals; a number without them is often an identifier. */
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{4,15}\\.\\d{2}");
 
     private static final Pattern TYPED = Pattern.compile("([a-zA-Z]+):(.*)", Pattern.DOTALL);
@@ -35,7 +35,7 @@ record ValueWords(Words words, ZoneId zone, Map<String, String> titles) {
     private static final Pattern WHOLE = Pattern.compile("-?\\d+");
     private static final Pattern DECIMAL = Pattern.compile("(-?\\d+)(?:\\.(\\d+))?");
 
-    /** What a value is called: its title if a file gives it one, otherwise its name as the record has it. */
+    /** Returns a value's title from the case's files, or else its name in the record. */
     String name(String name) {
         Matcher entry = ENTRY.matcher(name);
         if (entry.matches()) {
@@ -65,7 +65,7 @@ record ValueWords(Words words, ZoneId zone, Map<String, String> titles) {
         }
         Matcher part = OF_DECISION.matcher(name);
         boolean output = part.matches() && part.group(1).equals("outputs");
-        // an output that is not there is written as a text
+        // a missing output is recorded as the string "null"
         return output && value.equals("\"null\"")
                 ? words.say("value.none")
                 : JsonText.value(value)
@@ -105,11 +105,11 @@ record ValueWords(Words words, ZoneId zone, Map<String, String> titles) {
             new BigDecimal(text);
             return Optional.of(number(text));
         } catch (NumberFormatException e) {
-            return Optional.empty(); // neither a number nor infinite
+            return Optional.empty(); // NaN or infinite
         }
     }
 
-    /** Text as it is; a choice by its title; several, or the entries of a list, one after another. */
+    /** Formats plain text, a choice by its title, or a JSON list item by item. */
     private String text(String name, String text) {
         if (text.isEmpty()) {
             return words.say("value.empty");
@@ -121,7 +121,7 @@ record ValueWords(Words words, ZoneId zone, Map<String, String> titles) {
                 .orElseGet(() -> chosen(name, text));
     }
 
-    /** A choice by its title, an amount as the console shows it, any other text as it is. */
+    /** Formats a choice by its title and an amount as in the console; other text is unchanged. */
     private String chosen(String name, String text) {
         String title = titles.get("option." + name + "." + text);
         return title != null ? title : AMOUNT.matcher(text).matches() ? number(text) : text;
@@ -155,7 +155,7 @@ record ValueWords(Words words, ZoneId zone, Map<String, String> titles) {
         }
     }
 
-    /** Digits in groups, all of them: nothing is rounded. */
+    /** Adds digit grouping without rounding. */
     private static String number(String text) {
         Matcher plain = DECIMAL.matcher(text);
         if (!plain.matches()) {

@@ -7,19 +7,19 @@ import java.util.Optional;
 import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Measurement;
 
-/** What a check of a receipt found. */
+/** The result of verifying a receipt. */
 public sealed interface Verdict {
 
     /**
-     * The record stood in the log, unaltered, when the checkpoint was signed.
+     * The record was in the log, unaltered, when the checkpoint was signed.
      *
-     * @param asOf the moment it speaks for
+     * @param asOf the checkpoint's time
      * @param origin the log's name
      * @param index the record's leaf index
-     * @param size the log's size at that moment
+     * @param size the log's size at that time
      * @param record the record, canonical JSON
-     * @param values what the record commits to, each shown or withheld; empty also if the receipt tells of none
-     * @param witnesses who cosigned the checkpoint
+     * @param values the committed values, each disclosed or withheld; empty if the receipt lists none
+     * @param witnesses the checkpoint's cosignatures
      */
     record Valid(
             Instant asOf,
@@ -37,11 +37,11 @@ public sealed interface Verdict {
     }
 
     /**
-     * All records of a page of a case stood in the log, unaltered.
+     * All records of a case's proof page were in the log, unaltered.
      *
-     * @param asOf the earliest moment that one of its receipts speaks for
+     * @param asOf the earliest checkpoint time of its receipts
      * @param subject the case's pseudonym
-     * @param address where the page leads to; nobody signed that
+     * @param address the URL that the page links to; not signed
      */
     record ValidCase(Instant asOf, String origin, String subject, List<Valid> records, String address)
             implements Verdict {
@@ -52,27 +52,26 @@ public sealed interface Verdict {
     }
 
     /**
-     * The record stood in a side ledger, unaltered, when the main ledger told of it.
+     * The record was in a side ledger, unaltered, when that ledger was anchored.
      *
-     * @param anchor the entry of the main ledger that does
+     * @param anchor the main ledger entry that holds the anchor
      * @param log the side ledger's name
      * @param index the record's leaf index there
-     * @param size the side ledger's size as the anchor tells it
+     * @param size the side ledger's size in the anchor
      * @param record one line of text
      */
     record Anchored(Valid anchor, String log, long index, long size, String record) implements Verdict {}
 
     /**
-     * The reading is among the events that a record of a side ledger commits to. Whether the device measured rightly is
-     * not said.
+     * The reading is among the events that a side ledger record commits to. This does not prove that it is accurate.
      */
     record Measured(Anchored entry, Measurement reading) implements Verdict {}
 
     /**
-     * What a checkpoint's further signature lines came to.
+     * The other signatures on a checkpoint.
      *
-     * @param signed name of each trusted witness that cosigned, and when
-     * @param unchecked names in lines of keys that the verifier does not know; nothing is said about these
+     * @param signed cosigning time by trusted witness
+     * @param unchecked names of unknown signers, which were not verified
      */
     record Witnesses(Map<String, Instant> signed, List<String> unchecked) {
 
@@ -83,19 +82,19 @@ public sealed interface Verdict {
     }
 
     /**
-     * Valid, but a later record of the same case replaces the status that this one states.
+     * Valid, but a later record of the same case supersedes its status.
      *
-     * @param receipt which states it; of a page, its last record that does
-     * @param status the later one, as the record says it
-     * @param since when that was decided
+     * @param receipt the receipt with the old status; for a page, its last record with a status
+     * @param status the new status, as recorded
+     * @param since when it changed
      * @param by the later record's leaf index
      */
     record Revoked(Valid receipt, String status, Instant since, long by) implements Verdict {}
 
     /**
-     * Something in it was changed after it was signed, or never belonged together.
+     * A part was altered after signing, or the parts do not belong together.
      *
-     * @param field name of the field concerned, or names; empty where the proof cannot tell
+     * @param field the affected field or names; empty if the proof cannot identify them
      */
     record Altered(Part what, String field) implements Verdict {
 
@@ -104,55 +103,55 @@ public sealed interface Verdict {
         }
     }
 
-    /** Signed by a key that the verifier was not told to trust; nothing else is said about it. */
+    /** Signed by an untrusted key; nothing else was verified. */
     record UnknownSigner(String name) implements Verdict {}
 
-    /** The log signed it, but fewer witnesses than the verifier's policy asks for: those named here did not. */
+    /** Signed by the log, but the witness policy is not met: the listed witnesses are missing. */
     record NotWitnessed(List<String> missing) implements Verdict {}
 
-    /** The log signed it, but not with every algorithm that the verifier demands: of these no trusted key did. */
+    /** Signed by the log, but no trusted key signed with the listed required algorithms. */
     record NotSigned(List<String> algorithms) implements Verdict {}
 
     /**
-     * Signed by a key of the log beyond its end: after it was retired, or by one that was stolen, and no witness that
-     * counts had the checkpoint before.
+     * Signed by a revoked log key: after its retirement, or with a compromised key and without sufficient cosignatures
+     * from before the compromise.
      *
      * @param key text form
-     * @param stolenSince when the theft may have begun; empty if the key was only retired
+     * @param stolenSince earliest time of the compromise; empty if the key was only retired
      */
     record KeyEnded(String key, Optional<Instant> stolenSince) implements Verdict {}
 
     /**
-     * Signed by a key of which an entry of the log says something, and the officers who are asked did not order that:
-     * whoever wrote it had the log's key and not theirs. The key proves nothing until that is settled.
+     * Signed by a key named in an entry that the trusted officers did not authorise, so its author had the log's key
+     * but not theirs. The key proves nothing until that is resolved.
      *
      * @param key text form
-     * @param index of the entry
+     * @param index index of the entry
      */
     record KeyNotOrdered(String key, long index, KeyAuthority.NotOrdered why) implements Verdict {}
 
-    /** Not a receipt of this format: {@code line} from 1. */
+    /** Not a well-formed receipt; {@code line} is one-based. */
     record Malformed(int line, Flaw why) implements Verdict {}
 
-    /** What does not fit. */
+    /** The part that failed verification. */
     enum Part {
         /** The checkpoint or its signature. */
         CHECKPOINT,
-        /** A line in the name of a witness, which did not make it. */
+        /** A forged witness signature. */
         COSIGNATURE,
         /** The record, its index or the proof: they do not lead to the signed root. */
         RECORD_OR_PROOF,
-        /** The main ledger's entry does not tell of this side ledger. */
+        /** The main ledger entry does not anchor this side ledger. */
         ANCHOR,
-        /** The record of a side ledger, its index or the proof: they do not lead to the root that the main ledger tells. */
+        /** A side ledger record, its index or the proof: they do not lead to the anchored root. */
         SIDE_RECORD_OR_PROOF,
-        /** A reading, its salt, its index or the proof: they do not lead to the root that the side ledger's record tells. */
+        /** A reading, its salt, its index or the proof: they do not lead to the root in the side ledger record. */
         READING,
-        /** The signature that the record carries in the name of the node that made it. */
+        /** The signature of the node that created the record. */
         NODE,
         /** A field's value or salt: not what the record commits to. */
         FIELD,
-        /** A field that the record commits to is left out, or another stands in its place. */
+        /** A committed field is missing or was replaced by another. */
         FIELD_MISSING,
         /** A field to which the record does not commit. */
         FIELD_ADDED,
@@ -160,13 +159,13 @@ public sealed interface Verdict {
         FIELDS_HIDDEN,
         /** The records of a page are not of one case, or not in the order of the log. */
         RECORDS,
-        /** A page names another key than the one that signed. */
+        /** A page names a different key from the one that signed. */
         KEY,
         /** The deployment in a page is not that of the model which the records name. */
         MODEL,
         /** A file in a page is not the one that was deployed. */
         FILE,
-        /** The text around a page's proofs is not what any version of this program writes. */
+        /** A page's template matches no version of this program. */
         PAGE
     }
 }

@@ -22,8 +22,8 @@ public final class VerifierKey extends NoteKey {
     }
 
     /**
-     * @param publicKey as the algorithm writes it
-     * @throws IllegalArgumentException if the name is not allowed, or the bytes are no key of this algorithm
+     * @param publicKey in the algorithm's format
+     * @throws IllegalArgumentException if the name or the key is invalid
      */
     public VerifierKey(String name, SignatureAlgorithm algorithm, byte[] publicKey) {
         super(name, algorithm, publicKey);
@@ -38,7 +38,7 @@ public final class VerifierKey extends NoteKey {
         return SignatureAlgorithm.typedKey(typed).map(key -> new VerifierKey(name, key.algorithm(), key.publicKey()));
     }
 
-    /** The same key as that of another log, see {@link Siblings}. */
+    /** Returns the same key under another log's name; see {@link Siblings}. */
     public VerifierKey named(String log) {
         return new VerifierKey(log, algorithm, publicKey());
     }
@@ -57,7 +57,7 @@ public final class VerifierKey extends NoteKey {
         return algorithm.keyId(name(), publicKey());
     }
 
-    /** Whether this key made the signature, in its only form; false also if the signature names another key. */
+    /** Returns whether the signature is valid, canonical and made with this key. */
     public boolean verifies(SignedNote note, SignedNote.Signature signature) {
         return made(signature)
                 && algorithm.isOnlyForm(signature.bytes())

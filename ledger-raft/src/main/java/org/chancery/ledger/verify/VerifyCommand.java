@@ -16,16 +16,20 @@ import org.chancery.ledger.CommittedValue;
 import org.chancery.ledger.Hash;
 
 /**
- * {@code verify FILE [OTHER…] [--key VKEY | --key-file FILE] [--policy FILE] [--keys FILE] [--officers FILE] [--require ALGORITHM…] [--zone ZONE] [--model FILE]}: checks a receipt, the page of a case, or its certificates, without a server. Certificates are held against a
- * sealing policy, {@code ./data/sealing.policy} unless told another; {@code --model} names the BPMN file that calls the elements of a certificate by their names. Several
- * files are held against each other: a later record of the same case can tell that its status was replaced. Exit code 0: valid; 1: not valid; 2: could not be checked. Trusts the keys in {@code ./data/log.vkey} unless told others: one verifier key a
- * line; empty lines and lines that begin with {@code #} are passed over. A witness's statement of lawfulness is for
- * {@link StatementCommand}.
+ * {@code verify FILE [OTHER…] [--key VKEY | --key-file FILE] [--policy FILE] [--keys FILE] [--officers FILE] [--require
+ * ALGORITHM…] [--zone ZONE] [--model FILE]}: verifies a receipt, a case's proof page or its certificates offline.
+ * Several files are cross-checked, since a later record can supersede a case's status. By default it trusts the keys in
+ * {@code ./data/log.vkey}: one per line, ignoring empty lines and lines starting with {@code #}.
+ *
+ * <p>Certificates are verified against a certification policy, by default {@code ./data/sealing.policy};
+ * {@code --model} gives a BPMN file for element names. Conformance statements are handled by {@link StatementCommand}.
+ *
+ * <p>Exit codes: 0 valid; 1 not valid; 2 could not be checked.
  */
 public final class VerifyCommand {
 
     private static final Path DEFAULT_KEYS = Path.of("data", "log.vkey");
-    /** The office's zone unless a page, or whoever asks, names another: times read as on the office's screens. */
+    /** The office's time zone, as in the console; used unless the page or the user specifies another. */
     private static final ZoneId OFFICE = ZoneId.of("Asia/Shanghai");
 
     private static final int VALID = 0;
@@ -48,12 +52,12 @@ public final class VerifyCommand {
         System.exit(run(Locale.getDefault(), out, err, List.of(arguments)));
     }
 
-    /** The command within another program; returns its exit code. */
+    /** Runs the command inside another program and returns its exit code. */
     public static int run(Locale locale, PrintStream out, PrintStream err, List<String> arguments) {
         return new VerifyCommand(locale, out, err).run(Path.of(""), arguments);
     }
 
-    /** @param folder what relative names are relative to */
+    /** @param folder the base for relative paths */
     int run(Path folder, List<String> arguments) {
         try {
             return StatementCommand.isMeant(folder, arguments)
@@ -68,7 +72,7 @@ public final class VerifyCommand {
         } catch (InvalidPathException e) {
             err.println(words.say("error.name", e.getInput()));
             return NOT_CHECKED;
-        } catch (RuntimeException | VirtualMachineError e) { // uncaught, it would end with 1: not valid
+        } catch (RuntimeException | VirtualMachineError e) { // if uncaught, the exit code would be 1, which means not valid
             err.println(words.say("error.unexpected", e));
             return NOT_CHECKED;
         }
@@ -115,7 +119,7 @@ public final class VerifyCommand {
                 .inTheLightOf(history(folder, request));
     }
 
-    /** What a genuine file holds, whether or not its status was replaced. */
+    /** Prints the content of an authentic file, even if its status was superseded. */
     private void told(CheckedFile file, ReceiptVerifier verifier, Trust trust, VerifyRequest request)
             throws MalformedTextException {
         if (file.alone() instanceof Verdict.ValidCase page) {
@@ -191,7 +195,7 @@ public final class VerifyCommand {
         }
     }
 
-    /** What became of the log's keys, and who ordered it. */
+    /** Prints the log's key events and who authorised them. */
     private void keys(Trust trust) {
         List<KeyAct> acts = trust.limits().acts();
         if (!acts.isEmpty()) {
@@ -302,7 +306,7 @@ public final class VerifyCommand {
         }
     }
 
-    /** The keys that were given; else those of the policy, if it names any; else those of the node beside us. */
+    /** Returns the explicit keys, else the policy's log keys, else the local node's. */
     private static List<VerifierKey> keys(Path folder, VerifyRequest request, Optional<WitnessPolicy> policy)
             throws NotChecked {
         List<VerifierKey> logs = policy.stream()
@@ -341,7 +345,7 @@ public final class VerifyCommand {
         }
     }
 
-    /** At most one byte more than a page may have: the rest of a longer file changes nothing. */
+    /** Reads at most one byte past the page size limit, which is enough to detect an oversized file. */
     private static byte[] read(Path file) throws NotChecked {
         try (var in = Files.newInputStream(file)) {
             return in.readNBytes(PageText.MAX_BYTES + 1);

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What {@link VerifyCommand} is asked.
+ * The command line of {@link VerifyCommand}.
  *
- * @param files what is to be checked, and held against each other
+ * @param files the files to verify and cross-check
  * @param history {@code --keys}
  * @param required {@code --require}
  */

@@ -9,29 +9,29 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The public key of a witness, with which it cosigns checkpoints: C2SP tlog-cosignature, Ed25519 (signature type 0x04).
- * As text it is a verifier key of C2SP signed-note. Its name is the witness's.
+ * A witness's public key for cosigning checkpoints: C2SP tlog-cosignature, Ed25519 (signature type 0x04). Its text form
+ * is a C2SP signed-note verifier key, named after the witness.
  */
 public final class WitnessKey extends NoteKey {
 
     private static final byte COSIGNATURE = 4;
 
-    /** The last second of the year 9999: beyond it no calendar of ours reaches. */
+    /** The last second of the year 9999, the latest supported time. */
     private static final long LAST_SECOND = 253_402_300_799L;
 
     /** Timestamp and Ed25519 signature. */
     private static final int LENGTH = Long.BYTES + Ed25519.SIGNATURE_LENGTH;
 
-    /** What this witness says of a checkpoint. */
+    /** The state of this witness's cosignature on a checkpoint. */
     public sealed interface Finding {
 
-        /** It cosigned: at this moment, to the second, no larger consistent tree of this log was known to it. */
+        /** The witness cosigned: at this time (to the second) it knew no larger consistent tree of this log. */
         record Cosigned(Instant at) implements Finding {}
 
-        /** No line names its key. */
+        /** No signature refers to its key. */
         record Absent() implements Finding {}
 
-        /** A line names its key but the key did not make it: C2SP signed-note wants the whole note rejected. */
+        /** A signature refers to its key but is invalid; C2SP signed-note requires rejecting the whole note. */
         record Forged() implements Finding {}
     }
 
@@ -43,7 +43,7 @@ public final class WitnessKey extends NoteKey {
         super(name, SignatureAlgorithm.ED25519, publicKey);
     }
 
-    /** Reads the text form; one of another signature type is refused. */
+    /** Parses the text form; keys of another signature type are rejected. */
     public static WitnessKey parse(String text) throws MalformedTextException {
         return parse(text, WitnessKey::of);
     }
@@ -89,7 +89,7 @@ public final class WitnessKey extends NoteKey {
         return new SignedNote.Signature(name(), keyId(), timestamped);
     }
 
-    /** Whether this witness cosigned; of several lines that it made, the earliest counts. */
+    /** Verifies this witness's cosignatures; if there are several, the earliest counts. */
     public Finding on(SignedNote checkpoint) {
         List<SignedNote.Signature> lines =
                 checkpoint.signatures().stream().filter(this::made).toList();

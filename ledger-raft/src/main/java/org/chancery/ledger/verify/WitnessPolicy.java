@@ -11,37 +11,37 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which logs and which of their witnesses one trusts, and how many of these must have cosigned: a C2SP tlog-policy file.
+ * A C2SP tlog-policy file: the trusted logs and witnesses, and the required cosignatures.
  *
  * <pre>
  * log     chancery.example/main+1a2b3c4d+AZ…
  * witness audit-office  audit.example/witness+0badcafe+BA…  https://audit.example/witness
  * witness court         court.example/witness+5eedf00d+BB…
- * group   outsiders 2 audit-office court                     all, any, or how many
+ * group   outsiders 2 audit-office court                     all, any, or a number
  * quorum  outsiders                                          or one witness, or none
  * </pre>
  *
- * @param logs the logs that are trusted
- * @param witnesses in the order of the file
- * @param quorum the rule that the witnesses must meet
+ * @param logs the trusted logs
+ * @param witnesses in file order
+ * @param quorum the rule that the cosignatures must satisfy
  */
 public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quorum) {
 
-    /** @param url where it can be read, if the file says so */
+    /** @param url the log's URL, if given */
     public record Log(VerifierKey key, Optional<URI> url) {}
 
     /**
      * A trusted witness.
      *
-     * @param label its name in this file alone
-     * @param url its submission prefix (C2SP tlog-witness), if the file says so
+     * @param label its name within this file
+     * @param url its submission prefix (C2SP tlog-witness), if given
      */
     public record Witness(String label, WitnessKey key, Optional<URI> url) {}
 
-    /** What must be signed. */
+    /** A rule for the required cosignatures. */
     public sealed interface Quorum {
 
-        /** Nothing. */
+        /** No cosignature is required. */
         record None() implements Quorum {}
 
         /** This witness must have cosigned. */
@@ -54,7 +54,7 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
             }
         }
 
-        /** Since when it is met; of nothing at all, always ({@link Instant#MIN}). */
+        /** Returns when the rule was first met; {@link Instant#MIN} if it requires nothing. */
         private Optional<Instant> since(Map<String, Instant> signed) {
             return switch (this) {
                 case None() -> Optional.of(Instant.MIN);
@@ -78,13 +78,13 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
     }
 
     /**
-     * What the witnesses of this policy say of a checkpoint.
+     * The result of evaluating the policy on a checkpoint.
      *
-     * @param met whether enough of them cosigned and no line with the name of any of them is forged
-     * @param since when the last one needed signed; empty if the policy is not met or needs nobody
-     * @param signed label and time of each that cosigned
-     * @param missing labels of those that count for the quorum and did not
-     * @param forged labels of those in whose name somebody else signed
+     * @param met whether enough witnesses cosigned and no cosignature is forged
+     * @param since time of the last required cosignature; empty if the policy is not met or requires none
+     * @param signed cosigning time by label
+     * @param missing labels of the quorum's witnesses that did not cosign
+     * @param forged labels of the witnesses whose cosignature is forged
      */
     public record Standing(
             boolean met,
@@ -103,7 +103,7 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
         return new PolicyParser().parse(file);
     }
 
-    /** Any {@code needed} of these witnesses, whatever the log. */
+    /** Creates a policy that requires any {@code needed} of these witnesses, for any log. */
     public static WitnessPolicy of(int needed, List<WitnessKey> keys) {
         List<Witness> witnesses = keys.stream()
                 .map(key -> new Witness(key.name(), key, Optional.empty()))
@@ -112,7 +112,7 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
         return new WitnessPolicy(List.of(), witnesses, new Quorum.Some(needed, members));
     }
 
-    /** What the witnesses say of this checkpoint; whether its log signed it is another question. */
+    /** Evaluates a checkpoint's cosignatures, without checking the log's own signature. */
     public Standing on(SignedNote checkpoint) {
         Map<String, Instant> signed = new TreeMap<>();
         List<String> forged = new ArrayList<>();

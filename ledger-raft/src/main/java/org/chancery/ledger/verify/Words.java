@@ -17,7 +17,7 @@ import org.chancery.ledger.FindingWords;
 import org.chancery.ledger.Harmless;
 import org.chancery.ledger.Measurement;
 
-/** What the verifier says, in the reader's language: Chinese, or else English. */
+/** The verifier's messages, in Chinese or otherwise English. */
 final class Words {
 
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern(
@@ -25,7 +25,7 @@ final class Words {
             .withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter OFFICE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss zzzz");
 
-    /** What witnesses sign is in English. */
+    /** Witnesses sign the English messages. */
     static final FindingWords ENGLISH = new FindingWords(Locale.ENGLISH);
 
     private final ResourceBundle bundle;
@@ -39,24 +39,24 @@ final class Words {
         findings = new FindingWords(bundle.getLocale());
     }
 
-    /** What is found in cases, in the language spoken here. */
+    /** Returns the finding messages in the current language. */
     FindingWords findings() {
         return findings;
     }
 
-    /** An organisation by the name it goes by in public; the code itself if it is none of those known. */
+    /** Returns an organisation's public name, or the code if it is unknown. */
     String organisation(String code) {
         String key = "org." + code;
         return bundle.containsKey(key) ? bundle.getString(key) : code;
     }
 
-    /** In which role an officer acted; the code itself if it is none of those known. */
+    /** Returns the name of an officer's role, or the code if it is unknown. */
     String role(String code) {
         String key = "role." + code;
         return bundle.containsKey(key) ? bundle.getString(key) : code;
     }
 
-    /** A sentence with its values; numbers are written plainly. */
+    /** Formats a message with sanitised values; numbers are not grouped. */
     String say(String key, Object... values) {
         Object[] plain = new Object[values.length];
         for (int i = 0; i < values.length; i++) {
@@ -70,7 +70,7 @@ final class Words {
         return bundle.containsKey(key) ? bundle.getString(key) : status;
     }
 
-    /** On what ground a person was erased, or a clock paused; the code itself if it is none of those known. */
+    /** Returns the reason for an erasure or a clock pause, or the code if it is unknown. */
     String ground(String code) {
         String key = "ground." + code;
         return bundle.containsKey(key) ? bundle.getString(key) : code;
@@ -80,7 +80,7 @@ final class Words {
         return MOMENT.format(instant);
     }
 
-    /** A moment on the clocks of a zone, which is named with it. */
+    /** Formats a time in the given zone, with the zone's name. */
     String moment(Instant instant, ZoneId zone) {
         return OFFICE.withLocale(language()).withZone(zone).format(instant);
     }
@@ -89,7 +89,7 @@ final class Words {
         return bundle.getLocale().getLanguage().equals("zh") ? Locale.SIMPLIFIED_CHINESE : Locale.UK;
     }
 
-    /** Titles of fields and choices in the language spoken here, out of a case's files. */
+    /** Reads field and choice titles in the current language from a case's files. */
     Map<String, String> titles(Map<String, String> files) {
         String end = language().equals(Locale.UK) ? "_en.properties" : "_zh_CN.properties";
         Map<String, String> titles = new HashMap<>();
@@ -99,7 +99,7 @@ final class Words {
                 try {
                     properties.load(new StringReader(text));
                 } catch (IOException | IllegalArgumentException e) {
-                    return; // names stay as records have them
+                    return; // fall back to the names in the records
                 }
                 properties.stringPropertyNames().forEach(key -> titles.put(key, properties.getProperty(key)));
             }
@@ -141,7 +141,7 @@ final class Words {
                 + say("valid.anchor", side.anchor().origin(), side.anchor().index());
     }
 
-    /** On one line, whatever a device has said: a line of its own could pass for the verifier's. */
+    /** Forces a single line, so that text from a device cannot imitate the verifier's output. */
     private String reading(Measurement it) {
         String key = "quality." + it.quality();
         String quality = bundle.containsKey(key) ? bundle.getString(key) : it.quality();
@@ -149,7 +149,7 @@ final class Words {
                 .replace('\n', ' ');
     }
 
-    /** What an entry says of a key, and on whose order. */
+    /** Describes a key event and who authorised it. */
     List<String> keyAct(KeyAct act) {
         long entry = act.index();
         String said = switch (act.event()) {

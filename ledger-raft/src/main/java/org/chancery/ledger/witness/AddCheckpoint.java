@@ -17,10 +17,10 @@ import org.chancery.ledger.verify.SignedNote;
 /**
  * A request for a cosignature, C2SP tlog-witness "add-checkpoint".
  *
- * @param oldSize what the client believes the witness cosigned last
- * @param proof consistency proof from there to the checkpoint, RFC 6962 §2.1.2
+ * @param oldSize the size that the client believes the witness cosigned last
+ * @param proof consistency proof from that size to the checkpoint, RFC 6962 §2.1.2
  * @param note the checkpoint with its signatures
- * @param checkpoint what the note says
+ * @param checkpoint the note's parsed text
  */
 record AddCheckpoint(long oldSize, List<Hash> proof, SignedNote note, CheckpointText checkpoint) {
 
@@ -47,7 +47,7 @@ record AddCheckpoint(long oldSize, List<Hash> proof, SignedNote note, Checkpoint
         if (end < 0) {
             throw new MalformedTextException(1, Flaw.NO_EMPTY_LINE);
         }
-        // not lines(), to which a lone carriage return ends one too
+        // not lines(), which also splits at a lone carriage return
         List<String> lines = List.of(text.substring(0, end).split("\n", -1));
         OptionalLong oldSize = !lines.getFirst().startsWith(OLD)
                 ? OptionalLong.empty()

@@ -2,19 +2,19 @@ package org.chancery.ledger.witness;
 
 import org.chancery.ledger.verify.SignedNote;
 
-/** What a witness answers to a request for a cosignature, C2SP tlog-witness. */
+/** A witness's response to a request for a cosignature, C2SP tlog-witness. */
 public sealed interface Answer {
 
-    /** 200: the new line for the checkpoint. It is kept on disk already. */
+    /** 200: the new cosignature, which is already durable. */
     record Cosigned(SignedNote.Signature line) implements Answer {}
 
-    /** 409: the request does not start from what was cosigned last, which has this size. */
+    /** 409: the request's old size differs from the last cosigned size, given here. */
     record Conflict(long size) implements Answer {}
 
     /** Nothing was signed or changed. */
     record Refused(Reason reason) implements Answer {}
 
-    /** Why nothing was signed. */
+    /** The reason for a rejection. */
     enum Reason {
         MALFORMED(400, "the request is not as C2SP tlog-witness describes it"),
         OLD_BEYOND_NEW(400, "the old size is larger than the checkpoint's"),

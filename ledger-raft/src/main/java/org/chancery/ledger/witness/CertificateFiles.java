@@ -19,13 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One witness's certificates of cases, one file for each case, named by the hash of its pseudonym: whatever a log calls
- * a case leads out of no folder. The newest replaces the one before. Nothing that is read here is believed before its
- * signature is checked.
+ * Stores one witness's latest certificate for each case. Files are named by the hash of the pseudonym, which rules out
+ * path traversal. Callers must verify the signature of anything they read.
  */
 final class CertificateFiles {
 
-    /** How many parts they are kept in, by the first byte of their hashes. */
+    /** Number of subdirectories, one per first byte of the hash. */
     static final int PARTS = 256;
 
     private static final Logger LOG = LoggerFactory.getLogger(CertificateFiles.class);
@@ -38,17 +37,17 @@ final class CertificateFiles {
         this.disk = new FileDisk(folder);
     }
 
-    /** How a case is named where others can see it: lower-case hex SHA-256 of its pseudonym. */
+    /** Returns a case's name in paths and URLs: the lower-case hex SHA-256 of its pseudonym. */
     static String hash(String caseName) {
         return new Hash(Rfc6962.sha256(caseName.getBytes(StandardCharsets.UTF_8))).hex();
     }
 
-    /** The kept certificate of a case; one that cannot be read, or is about another case, is none. */
+    /** Finds a case's certificate; empty if it is unreadable or concerns another case. */
     Optional<CaseCertificateNote> of(String caseName) {
         return byHash(hash(caseName));
     }
 
-    /** @param hash as {@link #hash} writes it; nothing else may be given */
+    /** @param hash must be in the format of {@link #hash} */
     Optional<CaseCertificateNote> byHash(String hash) {
         Path file = file(hash);
         if (!Files.exists(file)) {
@@ -62,7 +61,7 @@ final class CertificateFiles {
         }
     }
 
-    /** All by their hashes that begin with this number; none if they cannot be listed now. */
+    /** Lists the hashes that start with this byte; none if listing fails. */
     List<String> hashes(int first) {
         Path part = folder.resolve(HexFormat.of().toHexDigits((byte) first));
         if (!Files.isDirectory(part)) {
@@ -78,24 +77,24 @@ final class CertificateFiles {
         }
     }
 
-    /** Whether there is one, whatever it says. */
+    /** Returns whether a file exists for the hash, without reading it. */
     boolean has(String hash) {
         return Files.exists(file(hash));
     }
 
-    /** Keeps it in place of the one before; it is on the disk when this returns. */
+    /** Durably stores a certificate, replacing the previous one. */
     void keep(CaseCertificateNote certificate) throws IOException {
         Path file = file(hash(certificate.caseName()));
         disk.createFolders(file.getParent());
         disk.publish(file, List.of(certificate.note().render().getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Forgets it; that needs no space on the disk. */
+    /** Deletes a certificate, which works even on a full disk. */
     void forget(String caseName) throws IOException {
         Files.deleteIfExists(file(hash(caseName)));
     }
 
-    /** Where what the same witness signed and what does not count is kept. */
+    /** Returns the store for the same witness's rejected certificates. */
     CertificateFiles refused() {
         return new CertificateFiles(folder.resolve("refused"));
     }

@@ -21,9 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates that one witness has signed. The newest of a case replaces the one before; one that says nothing new
- * is not signed again, so that it goes on telling since when it holds. One that is lost is signed anew when all
- * entries are read anew.
+ * Signs and stores one witness's case certificates. A newer certificate replaces the previous one, but an unchanged
+ * statement is not signed again, so it keeps its original time. Lost certificates are reissued on a full replay.
  */
 final class Certificates {
 
@@ -41,12 +40,12 @@ final class Certificates {
         this.clock = clock;
     }
 
-    /** Tells this one, too, of every certificate that holds from now on: one that is new, or was asked for again. */
+    /** Sets the listener for every certificate that is issued or reconfirmed from now on. */
     void tell(Consumer<CaseCertificateNote> other) {
         listener = other;
     }
 
-    /** @throws LedgerException.Unavailable if one cannot be kept; it is tried again at the next call */
+    /** @throws LedgerException.Unavailable if a certificate cannot be stored; it is retried on the next call */
     void sign(List<CaseStatement> statements) {
         due.addAll(statements);
         while (!due.isEmpty()) {
@@ -57,12 +56,12 @@ final class Certificates {
                 throw new LedgerException.Unavailable("Cannot store a case certificate in " + files, e);
             } catch (MalformedTextException e) {
                 LOG.error("The checker's statement about a case is malformed; the case stays uncertified", e);
-                due.removeFirst(); // a lie that is told in a way of its own must not silence the witness
+                due.removeFirst(); // a crafted record must not block the witness
             }
         }
     }
 
-    /** Whether all that it was given is signed and kept. */
+    /** Returns whether all submitted statements are signed and stored. */
     boolean areSigned() {
         return due.isEmpty();
     }
@@ -75,18 +74,18 @@ final class Certificates {
         String text = CaseCertificateNote.text(clock.instant().truncatedTo(ChronoUnit.MILLIS), statement.json());
         SignedNote.Signature line = new SignedNote.Signature(
                 key.name(), verifierKey().keyId(), key.sign(text.getBytes(StandardCharsets.UTF_8)));
-        // what nobody could read is not kept
+        // parse it first, so that an unreadable certificate is never stored
         CaseCertificateNote certificate = CaseCertificateNote.parse(new SignedNote(text, List.of(line)).render());
         files.keep(certificate);
         return certificate;
     }
 
-    /** The newest certificate of a case; one that cannot be read, or is another key's, is none. */
+    /** Finds a case's latest certificate; empty if it is unreadable or signed by another key. */
     Optional<CaseCertificateNote> of(String caseName) {
         return files.of(caseName).filter(kept -> kept.signedBy(verifierKey()));
     }
 
-    /** Hashes of cases that it certified, those that begin with this number, but for what the others have too. */
+    /** Lists the case hashes in this bucket that the other store lacks. */
     List<String> missing(int first, CertificateFiles others) {
         return files.hashes(first).stream().filter(hash -> !others.has(hash)).toList();
     }

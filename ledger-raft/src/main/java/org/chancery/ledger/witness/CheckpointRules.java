@@ -9,14 +9,14 @@ import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** When a checkpoint may be cosigned: the rules of C2SP tlog-witness "add-checkpoint", in the order of the text. */
+/** Decides whether a checkpoint may be cosigned, by the rules of C2SP tlog-witness "add-checkpoint" in their order. */
 final class CheckpointRules {
 
     static final Head NOTHING = new Head(0, new Hash(Rfc6962.empty()));
 
     private CheckpointRules() {}
 
-    /** Whether the log signed it; lines of keys that are not trusted are passed over. */
+    /** Returns a rejection reason unless a trusted log key signed the note. Untrusted signatures are ignored. */
     static Optional<Answer.Reason> signed(SignedNote note, List<VerifierKey> trusted) {
         boolean signed = false;
         for (VerifierKey key : trusted) {
@@ -33,10 +33,10 @@ final class CheckpointRules {
     }
 
     /**
-     * Whether a signed checkpoint extends what was cosigned last.
+     * Checks that a signed checkpoint extends the last cosigned one.
      *
      * @param last {@link #NOTHING} if this log was never cosigned
-     * @return what stands against it
+     * @return the error response, if any
      */
     static Optional<Answer> extended(AddCheckpoint request, Head last) {
         Head head = request.head();
@@ -50,7 +50,7 @@ final class CheckpointRules {
             return refused(Answer.Reason.FALSE_EMPTY_ROOT);
         }
         if (last.size() == 0) {
-            // Every tree extends the empty one; ProofVerifier rightly says that this proves nothing.
+            // Every tree extends the empty one, a case that MerkleProofVerifier rejects.
             return request.proof().isEmpty() ? Optional.empty() : refused(Answer.Reason.NOT_CONSISTENT);
         }
         if (isSplit(head, last)) {
@@ -61,7 +61,7 @@ final class CheckpointRules {
                 : refused(Answer.Reason.NOT_CONSISTENT);
     }
 
-    /** Whether both cannot be of one log: it must have lied to somebody. */
+    /** Returns whether the heads have the same size but different roots, which proves a fork. */
     static boolean isSplit(Head head, Head last) {
         return head.size() == last.size() && !head.root().equals(last.root());
     }

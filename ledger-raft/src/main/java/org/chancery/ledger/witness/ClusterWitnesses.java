@@ -21,23 +21,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The witnesses of a cluster: one in the process of each node, {@code data/witness-N} of {@code voter-N}. Every node asks
- * all of them, and a checkpoint is trusted once most have cosigned it.
+ * Sets up a cluster's witnesses: one per node, in {@code data/witness-N} for {@code voter-N}. Every node requests
+ * cosignatures from all of them, and a checkpoint is trusted once a majority has cosigned.
  */
 public final class ClusterWitnesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWitnesses.class);
 
-    /** While nobody waits for a receipt: every node asks every witness, for every shard. */
+    /** Interval while no caller awaits a receipt. Long, because every node calls every witness for every shard. */
     private static final Duration PACE = Duration.ofSeconds(1);
 
     private ClusterWitnesses() {}
 
     /**
-     * Makes the witnesses of a new cluster and the same policies for all nodes: most of them must cosign a checkpoint, and
-     * most of their judges certify a case, so that no node can do either alone.
+     * Creates a new cluster's witnesses and identical policies for all nodes. A majority must cosign a checkpoint and
+     * certify a case, so that no node can do either alone.
      *
-     * @param nodes data folder by number, from 1 on
+     * @param nodes data directories by node number, starting at 1
      */
     public static void found(SortedMap<Integer, Path> nodes, VerifierKey log, Clock clock) {
         List<Witness> made = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class ClusterWitnesses {
         }
     }
 
-    /** Starts the witness of one node. One that cannot be opened is left out and reported. */
+    /** Starts one node's witness. If it cannot be opened, it is skipped and reported. */
     public static GroupWitnesses start(Path data, int number, VerifierKey log, Clock clock, Members members) {
         List<WitnessLink> open = new ArrayList<>();
         List<WitnessStatus> absent = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class ClusterWitnesses {
         return LocalWitnesses.cosigning(data, log, open, absent, PACE);
     }
 
-    /** Those that the policy names as this cluster's, but for this node's own. */
+    /** Returns the other cluster nodes' witnesses that the policy lists. */
     private static List<WitnessLink> others(Path policy, VerifierKey log, int own, Members members) {
         List<WitnessLink> links = new ArrayList<>();
         try {

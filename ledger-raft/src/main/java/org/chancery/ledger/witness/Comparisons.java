@@ -10,28 +10,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the comparisons with each named peer stand: a peer that cannot be compared agrees with nobody, and it is
- * remembered since when. May be used by any thread.
+ * Tracks the comparison status of each peer witness. A peer that cannot be compared never counts as agreeing, and the
+ * start of the failure is recorded. Thread-safe.
  */
 final class Comparisons {
 
     private final Map<URI, Standing> peers = new LinkedHashMap<>();
 
     /**
-     * @param found what the last attempt led to
-     * @param compared when they were compared last; empty if they never were since this witness began
-     * @param failing since when every attempt failed; empty if the last one did not
+     * @param found result of the last attempt
+     * @param compared time of the last comparison; empty if none since this witness started
+     * @param failing start of the current run of failures; empty if the last attempt succeeded
      */
     record Standing(URI peer, PeerComparison.Found found, Optional<Instant> compared, Optional<Instant> failing) {}
 
-    /** These are to be compared with; none of them has been yet. */
+    /** Registers peers that have not been compared yet. */
     synchronized void expect(List<URI> named, Instant at) {
         for (URI peer : named) {
             note(new PeerComparison.Found.Unreadable(peer, "not queried yet"), at);
         }
     }
 
-    /** Notes what an attempt led to, and says how it stands since. */
+    /** Records an attempt and returns the new status. */
     synchronized Standing note(PeerComparison.Found found, Instant at) {
         Instant now = at.truncatedTo(ChronoUnit.SECONDS);
         Optional<Standing> before = Optional.ofNullable(peers.get(found.peer()));

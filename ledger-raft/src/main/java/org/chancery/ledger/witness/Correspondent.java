@@ -11,10 +11,10 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.WitnessKey;
 
-/** What a log knows of one witness: how far it is, and how to bring it on. */
+/** Tracks a log's position at one witness and requests cosignatures from there. */
 final class Correspondent {
 
-    /** The witness may have moved on meanwhile, through another node of the same log; then it says where it is. */
+    /** Another node may have advanced the witness, which then replies with its current size. */
     private static final int TRIES = 3;
 
     private final WitnessLink link;
@@ -30,7 +30,7 @@ final class Correspondent {
         return link;
     }
 
-    /** The witness's line for this checkpoint; empty, with the trouble noted, if it cannot be had. */
+    /** Requests a cosignature. On failure, records the reason and returns empty. */
     synchronized Optional<SignedNote.Signature> cosign(SignedNote checkpoint, Head wanted, LogView log) {
         try {
             long from = head.size();
@@ -73,7 +73,7 @@ final class Correspondent {
         return failed("Its response does not verify with its configured key");
     }
 
-    /** It cosigned more than is wanted now: the checkpoint is an older one, or this log forgot what it had. */
+    /** Handles a witness that is ahead: either the checkpoint is old or this log has lost entries. */
     private Optional<SignedNote.Signature> ahead(long cosigned, long held) {
         if (cosigned > held) {
             return failed("It has cosigned " + cosigned + " entries, more than the " + held
@@ -83,7 +83,7 @@ final class Correspondent {
         return Optional.empty();
     }
 
-    /** It was asked to go on from just there: what it has cosigned has another root, or it does not keep to the protocol. */
+    /** Handles a conflict at the requested old size: the witness has another root or violates the protocol. */
     private Optional<SignedNote.Signature> contradicted(long size, Head wanted) {
         return failed(
                 size == wanted.size()
@@ -96,7 +96,7 @@ final class Correspondent {
         return Optional.empty();
     }
 
-    /** @param silence why its judge states nothing, as far as that is known here */
+    /** @param silence its conformance checker's failure, if known */
     WitnessStatus status(String origin, Optional<JudgeSilence> silence) {
         int splitViews = link.local().map(witness -> witness.splitViews(origin)).orElse(0);
         return new WitnessStatus(link.key().name(), link.key().text(), head, at, splitViews, trouble, silence);

@@ -32,21 +32,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects cosignatures for a log's checkpoints, on a thread of its own: all witnesses are asked at once for the newest
- * one, then for the one that is newest by then. What comes in between is skipped, so a slow witness never builds up a
- * queue.
+ * Collects cosignatures for a log's checkpoints on a background thread. Each round sends the latest checkpoint to all
+ * witnesses in parallel. Intermediate checkpoints are skipped, so a slow witness never builds up a queue.
  */
 public final class Cosigning implements Witnesses, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cosigning.class);
 
-    /** Under load, a round for each checkpoint would cost an fsync per witness each time. */
+    /** Minimum time between rounds, since each costs an fsync per witness. */
     static final Duration PACE = Duration.ofMillis(100);
 
-    /** Who takes longer is left out of this round. */
+    /** A witness that takes longer is left out of the round. */
     private static final Duration ROUND = Duration.ofSeconds(2);
 
-    /** When those that did not answer are asked again although the log stands still. */
+    /** Delay before retrying unresponsive witnesses while the log is idle. */
     private static final Duration AGAIN = Duration.ofSeconds(10);
 
     private final String origin;
@@ -71,8 +70,8 @@ public final class Cosigning implements Witnesses, AutoCloseable {
     private record Offer(Checkpoint checkpoint, LogView log) {}
 
     /**
-     * @param absent witnesses that should be asked and cannot be
-     * @param others what witnesses of others state
+     * @param absent configured witnesses that are unavailable
+     * @param others polls the statements of remote witnesses
      */
     private Cosigning(
             String origin,
@@ -91,11 +90,11 @@ public final class Cosigning implements Witnesses, AutoCloseable {
     }
 
     /**
-     * Asks these; begins at once.
+     * Creates and starts a collector.
      *
-     * @param sealing makes the rule by which cases are sealed of the keys of those who judge here
-     * @param others what those of others state, closed with this
-     * @param pace how long to wait between two rounds while nobody waits for one; {@link #PACE} at least
+     * @param sealing opens the certification policy, given the local conformance keys
+     * @param others polls the statements of remote witnesses; closed with this collector
+     * @param pace time between rounds while no caller is waiting; at least {@link #PACE}
      */
     static Cosigning of(
             String origin,
@@ -112,9 +111,9 @@ public final class Cosigning implements Witnesses, AutoCloseable {
     }
 
     /**
-     * The log has signed this. Returns at once.
+     * Submits a newly signed checkpoint without blocking.
      *
-     * @param log the log, which has at least what the checkpoint says
+     * @param log the log, at least as large as the checkpoint
      */
     public synchronized void offer(Checkpoint checkpoint, LogView log) {
         if (highest.map(before -> supersedes(checkpoint, before)).orElse(true)) {
@@ -124,7 +123,7 @@ public final class Cosigning implements Witnesses, AutoCloseable {
         }
     }
 
-    /** A shard that stands still signs the same head again when the log's key has changed. */
+    /** Also true for the same size with other signers, since an idle shard re-signs after a key change. */
     private static boolean supersedes(Checkpoint next, Checkpoint before) {
         long more = next.head().size() - before.head().size();
         return more > 0 || more == 0 && !signers(next).equals(signers(before));
@@ -136,12 +135,12 @@ public final class Cosigning implements Witnesses, AutoCloseable {
                 .toList();
     }
 
-    /** From now on the log signs with these keys; what was cosigned under another one is not shown any more. */
+    /** Sets the log's current keys. Checkpoints cosigned under other keys are no longer published. */
     public synchronized void signedWith(List<VerifierKey> log) {
         correspondents.forEach(one -> one.link().local().ifPresent(witness -> witness.follow(log)));
         underPresentKey = checkpoint -> isSigned(checkpoint, log);
         cosigned = cosigned.filter(underPresentKey);
-        offered = offered.or(() -> unanswered); // it may have waited for this key
+        offered = offered.or(() -> unanswered); // a pending retry may have needed this key
         notifyAll();
     }
 
@@ -202,7 +201,7 @@ public final class Cosigning implements Witnesses, AutoCloseable {
         }
     }
 
-    /** Ends early if somebody waits for more than so many leaves, or nothing is cosigned. */
+    /** Waits for the interval, unless a caller needs a larger size or nothing is cosigned yet. */
     private synchronized void restAfter(long size) throws InterruptedException {
         long end = System.nanoTime() + pace.minus(PACE).toNanos();
         while (!closed && awaited <= size && cosigned.isPresent() && System.nanoTime() < end) {
@@ -267,8 +266,8 @@ public final class Cosigning implements Witnesses, AutoCloseable {
     }
 
     private synchronized void publish(Checkpoint checkpoint, Offer offer) {
-        if (!underPresentKey.test(checkpoint)) { // the key changed while witnesses were asked
-            askAgain(offer); // it may be the next one, which is about to be told
+        if (!underPresentKey.test(checkpoint)) { // the key changed during the round
+            askAgain(offer); // it may be the next key, which is about to be set
             return;
         }
         LogView log = offer.log();
@@ -348,14 +347,14 @@ public final class Cosigning implements Witnesses, AutoCloseable {
         }
     }
 
-    /** Asks nobody any more and closes the witnesses of this process; what is cosigned stays. */
+    /** Stops collecting and closes the local witnesses; the last cosigned checkpoint stays available. */
     @Override
     public void close() {
         stop();
         correspondents.forEach(one -> one.link().local().ifPresent(Witness::close));
     }
 
-    /** Asks nobody any more; the witnesses stay open for other logs. */
+    /** Stops collecting, but leaves the witnesses open for other logs. */
     void stop() {
         synchronized (this) {
             closed = true;

@@ -9,7 +9,7 @@ import org.chancery.ledger.Judges;
 import org.chancery.ledger.SideLedgers;
 import org.chancery.ledger.verify.Siblings;
 
-/** A log that a witness follows from outside: looked at and cosigned again and again, and judged if there is a judge. */
+/** Monitors a remote log for a witness: polls and cosigns it, and checks conformance if a checker is configured. */
 final class Following implements AutoCloseable {
 
     private static final Pattern SHARD = Pattern.compile("/ledgers/(" + SideLedgers.NAME + ")/*$");
@@ -27,8 +27,8 @@ final class Following implements AutoCloseable {
     private Optional<SecondOpinion> opinion = Optional.empty();
 
     /**
-     * @param address the log's prefix
-     * @param peers other witnesses of it, with whose checkpoints one's own are compared
+     * @param address the log's URL prefix
+     * @param peers other witnesses of the log to compare checkpoints with
      */
     Following(Witness witness, Web web, URI address, List<URI> peers, Optional<Judges> judges, Clock clock) {
         this.witness = witness;
@@ -45,7 +45,7 @@ final class Following implements AutoCloseable {
                 .toList();
     }
 
-    /** The shard whose log is served at this address; empty if it is a main log's. */
+    /** Returns the shard served at this URL; empty for a main log. */
     static Optional<String> shard(URI address) {
         return SHARD.matcher(address.getPath())
                 .results()
@@ -53,7 +53,7 @@ final class Following implements AutoCloseable {
                 .findFirst();
     }
 
-    /** Looks at the log once. What was cosigned by then is judged, whatever the log shows now. */
+    /** Polls the log once, and checks everything cosigned so far regardless of the result. */
     LogFollower.Look look() {
         LogFollower.Look look = follower.look();
         switch (look) {
@@ -67,7 +67,7 @@ final class Following implements AutoCloseable {
         return look;
     }
 
-    /** The logs of a group share their keys: one shown in place of another would leave that one unwatched. */
+    /** A group's logs share their keys, so serving one in place of another would leave that one unmonitored. */
     private boolean isMisplaced(String shown) {
         String name = Siblings.name(shown);
         return shard(address)
@@ -79,7 +79,7 @@ final class Following implements AutoCloseable {
         return new LogFollower.Look.Unreadable(address + " serves another log, " + shown);
     }
 
-    /** Holds what its peers have cosigned against what this witness has, as far as the log was seen. */
+    /** Compares the peers' cosigned checkpoints with this witness's, once the log has been seen. */
     List<Comparisons.Standing> compare() {
         return origin.stream()
                 .flatMap(known -> peers.stream().map(peer -> peer.compare(known, log)))
@@ -94,7 +94,7 @@ final class Following implements AutoCloseable {
         }
     }
 
-    /** Waits until what was cosigned is judged, or cannot be. */
+    /** Waits until everything cosigned has been checked, or checking has failed. */
     void awaitOpinion() throws InterruptedException {
         if (origin.isPresent() && opinion.isPresent()) {
             opinion.get().catchUpNow(origin.get());

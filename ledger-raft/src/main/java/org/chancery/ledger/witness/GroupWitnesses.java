@@ -12,10 +12,10 @@ import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.verify.Siblings;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** The witnesses that a node asks: the same ones, under the same policies, for the main ledger and for every shard. */
+/** A node's witnesses. The main ledger and every shard use the same witnesses and policies. */
 public final class GroupWitnesses implements AutoCloseable {
 
-    /** What witnesses of others certify of cases. */
+    /** Directory for the case certificates of remote witnesses. */
     private static final String CERTIFICATES = "other-certificates";
 
     private final Path data;
@@ -29,8 +29,8 @@ public final class GroupWitnesses implements AutoCloseable {
     private List<VerifierKey> keys;
 
     /**
-     * @param complete whether all witnesses of this process could be opened
-     * @param pace between two rounds while nobody waits for one
+     * @param complete whether all local witnesses could be opened
+     * @param pace time between rounds while no caller is waiting
      */
     GroupWitnesses(
             Path data,
@@ -53,7 +53,10 @@ public final class GroupWitnesses implements AutoCloseable {
         return main;
     }
 
-    /** The same object each time. A witness that cannot follow this shard is left out there, and reported. */
+    /**
+     * Returns a shard's collector, always the same instance. A witness that cannot follow the shard is skipped and
+     * reported.
+     */
     public synchronized Cosigning ofShard(String name) {
         return shards.computeIfAbsent(name, this::begin);
     }
@@ -97,14 +100,14 @@ public final class GroupWitnesses implements AutoCloseable {
         return keys.stream().map(key -> key.named(Siblings.of(origin, shard))).toList();
     }
 
-    /** From now on all these logs are signed with these keys of the main one. */
+    /** Sets the main ledger's current keys, which also sign the shards. */
     public synchronized void signedWith(List<VerifierKey> present) {
         keys = List.copyOf(present);
         main.signedWith(keys);
         shards.forEach((name, shard) -> shard.signedWith(keysOf(name)));
     }
 
-    /** Asks nobody any more, and closes the witnesses of this process. */
+    /** Stops all collectors and closes the local witnesses. */
     @Override
     public void close() {
         begun().forEach(Cosigning::stop);

@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a witness keeps of the state of its judge of one log: {@code memory}, signed with its key of lawfulness over
- * origin, rules, the tree up to which was judged, what was found, and the {@link RecordFile} beside it. What is not
- * whole, not signed by that key, of another log or judged by other rules counts for nothing.
+ * Persists a witness's checker state for one log. The {@code memory} file is signed with the conformance key and covers
+ * the origin, rules version, checked tree, findings and the accompanying {@link RecordFile}. A snapshot that is
+ * incomplete, wrongly signed, or from another log or rules version is ignored.
  */
 final class JudgeFolder {
 
     private static final Logger LOG = LoggerFactory.getLogger(JudgeFolder.class);
 
-    /** First line of what is signed; whatever else the key signs begins otherwise. */
+    /** Domain separator: nothing else that the key signs starts with this line. */
     private static final String FIRST_LINE = "chancery judge memory v1\n";
 
     /** Length of an Ed25519 signature, which the file ends with. */
@@ -48,11 +48,11 @@ final class JudgeFolder {
     private final String origin;
 
     /**
-     * What was kept.
+     * A saved checker state.
      *
-     * @param seen the entries that were judged
-     * @param findings what was found in them
-     * @param rest what the judge returned
+     * @param seen the frontier of the checked entries
+     * @param findings their findings
+     * @param rest the state that the checker returned
      */
     record Kept(MerkleFrontier seen, List<Judgement> findings, byte[] rest, RecordFile.Extent records) {}
 
@@ -63,7 +63,7 @@ final class JudgeFolder {
         this.origin = origin;
     }
 
-    /** What was kept last by a judge of these rules; empty, and said in the log, if there is nothing that holds. */
+    /** Loads the latest snapshot for this rules version. An invalid one is logged and ignored. */
     Optional<Kept> kept(String rules) {
         Path file = folder.resolve(MEMORY);
         if (!Files.exists(file)) {
@@ -77,7 +77,7 @@ final class JudgeFolder {
         }
     }
 
-    /** Says that what was kept is not used. */
+    /** Logs that the snapshot is not used. */
     void refuse(String why) {
         LOG.warn("Ignoring the checker state in {} and replaying all entries: {}", folder, why);
     }
@@ -140,7 +140,7 @@ final class JudgeFolder {
         return bytes.toByteArray();
     }
 
-    /** Keeps this instead of what was kept before, entirely or not at all; its records are synced already. */
+    /** Atomically replaces the snapshot. Its records must already be synced. */
     void keep(Kept kept, String rules) throws IOException {
         disk.publish(folder.resolve(MEMORY), List.of(signed(kept, rules)));
         try (Stream<Path> files = Files.list(folder)) {
@@ -153,7 +153,7 @@ final class JudgeFolder {
         }
     }
 
-    /** From now on nothing is kept. */
+    /** Deletes the snapshot. */
     void forget() {
         try {
             Files.deleteIfExists(folder.resolve(MEMORY));
@@ -162,12 +162,12 @@ final class JudgeFolder {
         }
     }
 
-    /** The records that belong to what was kept. */
+    /** Opens the record file of a snapshot. */
     RecordFile open(RecordFile.Extent records) throws IOException {
         return RecordFile.open(folder, records, disk);
     }
 
-    /** Empty records, beside those of before. */
+    /** Creates an empty record file next to the existing ones. */
     RecordFile fresh() throws IOException {
         disk.createFolders(folder);
         long last = 0;

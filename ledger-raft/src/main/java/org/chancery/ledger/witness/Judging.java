@@ -15,22 +15,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets the juries of this process judge what was cosigned, on a thread of its own, the newest only. One that fails keeps
- * the statements it made, says why there is no newer one, and is asked again with the next head or after a while, unless
- * the store that it reads is damaged; an error of the machine ends the judging, since nobody knows what it left half
- * done.
+ * Runs the local attestors on the latest cosigned head, on a background thread. An attestor that fails keeps its
+ * earlier statements, reports the reason, and is retried on the next head or after a delay, unless the store it reads
+ * is damaged. A JVM error stops all checking, since the state may be inconsistent.
  */
 final class Judging implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Judging.class);
 
-    /** Under load, what is cosigned within this time shares a statement. */
+    /** Under load, heads cosigned within this time share a statement. */
     private static final long PACE_MILLIS = 200;
 
-    /** When one that failed is asked again although nothing more was cosigned. */
+    /** Delay before retrying a failed attestor when nothing new was cosigned. */
     static final Duration AGAIN = Duration.ofSeconds(10);
 
-    /** Whoever reads what is new longer than this is taken for one that may never be done. */
+    /** A check that takes longer is reported as stalled. */
     private static final Duration LONG = Duration.ofMinutes(1);
 
     private static final long STOP_MILLIS = 2_000;
@@ -48,9 +47,9 @@ final class Judging implements AutoCloseable {
     private record Work(Head cosigned, LogView log) {}
 
     /**
-     * A judge is at work.
+     * A check in progress.
      *
-     * @param left it and those that wait for it
+     * @param left the running attestor and those queued behind it
      * @param since {@link System#nanoTime}
      */
     private record Busy(List<Jury> left, long since) {}
@@ -60,8 +59,8 @@ final class Judging implements AutoCloseable {
     }
 
     /**
-     * @param again when one that failed is asked again although nothing more was cosigned
-     * @param patience when one that is at work is said to be silent
+     * @param again delay before retrying a failed attestor when nothing new was cosigned
+     * @param patience time after which a running attestor is reported as stalled
      */
     Judging(List<Jury> juries, Duration again, Duration patience) {
         this.juries = juries;
@@ -70,7 +69,7 @@ final class Judging implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon().name("judging").start(this::run);
     }
 
-    /** This much is cosigned. Returns at once. */
+    /** Submits a cosigned head without blocking. */
     synchronized void cosigned(Head head, LogView log) {
         waiting = Optional.of(new Work(head, log));
         notifyAll();
@@ -80,7 +79,7 @@ final class Judging implements AutoCloseable {
         return juries.stream().flatMap(jury -> jury.newest().stream()).toList();
     }
 
-    /** Their certificates of a case. */
+    /** Returns the attestors' certificates for a case. */
     List<CaseCertificateNote> certificates(String caseName) {
         return juries.stream()
                 .flatMap(jury -> jury.certificates().of(caseName).stream())
@@ -88,14 +87,14 @@ final class Judging implements AutoCloseable {
     }
 
     /**
-     * Why this witness states nothing of what was cosigned last; empty if it has stated it, or is about to. One that has
-     * been at work for long may be done yet.
+     * Returns why the witness has no statement for the last cosigned head; empty if it has one or soon will. A stalled
+     * check may still complete.
      */
     Optional<JudgeSilence> silence(String witness) {
         return failure(witness).or(() -> of(witness).flatMap(this::atWork));
     }
 
-    /** Why it failed the last time; empty if it did not. */
+    /** Returns the failure of the witness's last attempt, if any. */
     Optional<JudgeSilence> failure(String witness) {
         return of(witness).flatMap(jury -> Optional.ofNullable(silences.get(jury)));
     }
@@ -138,7 +137,7 @@ final class Judging implements AutoCloseable {
         notifyAll();
     }
 
-    /** Returns when something was judged, or could not be, or after a second. */
+    /** Waits until a check completes or fails, for at most a second. */
     synchronized void awaitJudged() throws InterruptedException {
         wait(TimeUnit.SECONDS.toMillis(1));
     }
@@ -147,7 +146,7 @@ final class Judging implements AutoCloseable {
         if (Optional.ofNullable(silences.get(jury))
                 .filter(JudgeSilence::lasting)
                 .isPresent()) {
-            return; // as it is told
+            return; // permanently failed, as already reported
         }
         try {
             jury.judge(work.cosigned(), work.log());
@@ -159,7 +158,7 @@ final class Judging implements AutoCloseable {
         }
     }
 
-    /** @param lasting whether another attempt would read the same again */
+    /** @param lasting whether a retry would fail in the same way */
     private void silent(Jury jury, Work work, String why, boolean lasting, RuntimeException failure) {
         JudgeSilence silence = new JudgeSilence(why, lasting);
         boolean known = silence.equals(silences.put(jury, silence));
@@ -167,7 +166,7 @@ final class Judging implements AutoCloseable {
             tryAgain(work);
         }
         if (known) {
-            return; // it is in the log already
+            return; // already logged
         }
         LOG.error(
                 "{} could not issue a statement for the first {} entries; it retries unless the store is damaged",

@@ -25,28 +25,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The second opinion of one witness on one log: gives its judge every entry from the first on and signs what it found.
- * Only entries that lead to a root the witness has cosigned are spoken of; others are forgotten. All are read anew once
- * the judge can have a model that it could not have before: what was 'not judged' for want of it then leaves the list of
- * later statements, or gives way to what is found. At a case's end it signs the case's certificate too. After a start it
- * goes on where it last kept its judge's state. {@link #judge}, {@link #keep} and {@link #close} are for one thread.
+ * Attests one log's conformance for one witness: feeds every entry to a checker and signs the findings. Only entries
+ * that lead to a cosigned root are attested; others are discarded. When a previously missing model becomes available,
+ * the log is replayed, and later statements replace the unchecked findings with the real results. It also signs the
+ * certificate of each ended case, and resumes from the saved checker state after a restart.
+ *
+ * <p>{@link #judge}, {@link #keep} and {@link #close} must not be called concurrently.
  */
 public final class Jury implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Jury.class);
 
-    /** How often it is asked whether what the judge could not have can be had now. */
+    /** Interval between checks for previously unavailable models. */
     private static final Duration LOOK = Duration.ofMinutes(1);
 
-    /** After entries that were not the cosigned ones, before all are read anew; each time in a row twice as long. */
+    /** Delay before a replay after entries did not match the cosigned root; doubles on each consecutive failure. */
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private static final int MAX_DOUBLINGS = 9;
 
-    /** Under load there are several statements a second, and keeping one takes the disk's time. */
+    /** Limits disk writes, since under load there are several statements a second. */
     private static final Duration KEPT = Duration.ofSeconds(10);
 
-    /** What was judged since its state was kept last is judged again after a crash. */
+    /** Entries checked since the last save are checked again after a crash. */
     private static final Duration STATE_KEPT = Duration.ofMinutes(1);
 
     private final String origin;
@@ -69,12 +70,12 @@ public final class Jury implements AutoCloseable {
     private volatile Optional<Lawfulness> newest;
 
     /**
-     * @param witness whose second opinion it is
-     * @param key its own, named by the witness; the witness's other key signs checkpoints only
-     * @param judges gives a new judge for each time that the entries are read from the first one on
-     * @param files where its last statement is kept, and shown from until there is a newer one
-     * @param certified folder of the certificates of cases
-     * @param folder where the state of its judge is kept
+     * @param witness the witness's name
+     * @param key its conformance key; its other key only cosigns checkpoints
+     * @param judges creates a checker for each full replay
+     * @param files stores the last statement, which is served until there is a newer one
+     * @param certified directory for case certificates
+     * @param folder stores the checker's state
      */
     Jury(
             String origin,
@@ -96,7 +97,7 @@ public final class Jury implements AutoCloseable {
         this.newest = files.newest(origin, verifierKey());
     }
 
-    /** The witness whose second opinion it is. */
+    /** Returns the witness's name. */
     String witness() {
         return witness;
     }
@@ -105,22 +106,22 @@ public final class Jury implements AutoCloseable {
         return new VerifierKey(key.name(), key.publicKey());
     }
 
-    /** Its certificates of cases. */
+    /** Returns the issuer of its case certificates. */
     Certificates certificates() {
         return certificates;
     }
 
-    /** Its newest statement; empty if it has made none. */
+    /** Returns the latest statement, if any. */
     public Optional<Lawfulness> newest() {
         return newest;
     }
 
     /**
-     * Judges what is new up to this head and signs the statement.
+     * Checks the new entries up to this head and signs a statement.
      *
-     * @param cosigned what the witness itself has cosigned
-     * @throws LedgerException.Unavailable if the entries read are not those of that root: nothing is stated, and all are
-     *     read anew after a while
+     * @param cosigned a head that this witness has cosigned
+     * @throws LedgerException.Unavailable if the entries do not match that root; nothing is signed, and the log is
+     *     replayed after a delay
      */
     public void judge(Head cosigned, LogView log) {
         if (stopped) {
@@ -138,12 +139,12 @@ public final class Jury implements AutoCloseable {
             return;
         }
         if (!read(present, cosigned, log)) {
-            return; // it has judged more already, or is to stop
+            return; // already past this head, or stopping
         }
         Lawfulness statement = sign(cosigned, present.findings());
         asItWasPutBy(() -> certify(present.judge(), cosigned));
         wrong = 0;
-        newest = Optional.of(statement); // whoever sees it finds the certificates
+        newest = Optional.of(statement); // published after the certificates, so that readers find them
         keepLast = true;
         if (!clock.instant().isBefore(kept.plus(KEPT))) {
             keepStatement();
@@ -165,7 +166,7 @@ public final class Jury implements AutoCloseable {
         return fresh;
     }
 
-    /** @return whether all up to there is judged now, and no more */
+    /** @return whether the checked size now equals the cosigned size */
     private boolean read(Reading present, Head cosigned, LogView log) {
         asItWasPutBy(() -> present.upTo(cosigned.size(), log, () -> goesOn(present)));
         if (present.head().size() != cosigned.size()) {
@@ -177,7 +178,7 @@ public final class Jury implements AutoCloseable {
         return true;
     }
 
-    /** What asks for cases that were put by; where they are not as they were, all is forgotten, and read anew. */
+    /** Runs an action that reads saved state. If that state was altered, discards it and schedules a replay. */
     private void asItWasPutBy(Runnable asking) {
         try {
             asking.run();
@@ -200,7 +201,7 @@ public final class Jury implements AutoCloseable {
         return !stopped;
     }
 
-    /** Those of cases that ended, some at a time: after a long log there are very many. */
+    /** Signs the certificates of ended cases in batches, since a long log has very many. */
     private void certify(Judge judge, Head head) {
         List<CaseStatement> ended = judge.ended(origin, head);
         do {
@@ -209,7 +210,7 @@ public final class Jury implements AutoCloseable {
         } while (!ended.isEmpty());
     }
 
-    /** Not before all certificates it was asked for are signed: whoever went on there would not sign them. */
+    /** Saves the state only when no certificate is pending, since a resumed checker would not issue those. */
     private void keepState(Reading present) {
         if (!certificates.areSigned()) {
             return;
@@ -222,12 +223,12 @@ public final class Jury implements AutoCloseable {
         }
     }
 
-    /** Lets {@link #judge}, which may be at work on another thread, return soon. */
+    /** Makes a {@link #judge} call running on another thread return soon. */
     void stop() {
         stopped = true;
     }
 
-    /** Keeps what is not kept yet: the last statement, and the state of the judge. */
+    /** Saves the last statement and the checker's state. */
     public void keep() {
         keepStatement();
         try {
@@ -237,7 +238,7 @@ public final class Jury implements AutoCloseable {
         }
     }
 
-    /** As {@link #keep}, and lets go of its files. */
+    /** Calls {@link #keep} and closes the files. */
     @Override
     public void close() {
         keep();
@@ -270,7 +271,7 @@ public final class Jury implements AutoCloseable {
         return present.judge().couldSeeMore();
     }
 
-    /** What was kept before may hold; it is asked again then. */
+    /** Discards the session and backs off. The saved snapshot may still be valid and is tried again. */
     private LedgerException forget(String why) {
         forgotten = why;
         reading.ifPresent(Reading::close);

@@ -3,7 +3,7 @@ package org.chancery.ledger.witness;
 import java.util.Optional;
 import org.chancery.ledger.verify.WitnessKey;
 
-/** A witness in the same process. */
+/** A client for a witness in the same process. */
 record LocalWitness(Witness witness) implements WitnessLink {
 
     @Override

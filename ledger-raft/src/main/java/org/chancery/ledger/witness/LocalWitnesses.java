@@ -21,27 +21,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Witnesses in the process of the log itself: {@code data/witness-1}, {@code witness-2} … They notice a log that forgets
- * or contradicts itself; they do not protect from who owns the process. For that, others run witnesses of their own, which
- * {@code data/witnesses.policy} names with their addresses.
+ * Sets up the witnesses in the log's own process: {@code data/witness-1}, {@code witness-2} … They detect a rollback or
+ * fork, but do not protect against the process owner. That needs external witnesses, listed with their URLs in
+ * {@code data/witnesses.policy}.
  */
 public final class LocalWitnesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalWitnesses.class);
 
-    /** How they are trusted by whoever trusts this machine; a start for a policy of one's own. */
+    /** The witness policy for verifiers that trust this machine; a starting point for a custom one. */
     static final String POLICY = "witnesses.policy";
 
-    /** Whose certificates seal a case, and whose statements of lawfulness are believed here. */
+    /** The policy that lists the keys trusted for case certificates and conformance statements. */
     static final String SEALING = "sealing.policy";
 
     private LocalWitnesses() {}
 
     /**
-     * Starts them. One that cannot be opened is left out and reported; the log goes on without it.
+     * Starts the witnesses. One that cannot be opened is skipped and reported; the log runs without it.
      *
-     * @param data folder of the node
-     * @param count how many
+     * @param data the node's data directory
+     * @param count number of witnesses
      */
     public static GroupWitnesses start(Path data, int count, VerifierKey log, Clock clock) {
         List<WitnessLink> open = new ArrayList<>();
@@ -67,7 +67,7 @@ public final class LocalWitnesses {
         return log.name() + "/witness-" + number;
     }
 
-    /** Asks these witnesses and those of others that the node's policy names. */
+    /** Creates a registry of these witnesses and the external ones in the node's policy. */
     static GroupWitnesses cosigning(
             Path data, VerifierKey log, List<WitnessLink> open, List<WitnessStatus> absent, Duration pace) {
         boolean all = absent.isEmpty();
@@ -75,7 +75,7 @@ public final class LocalWitnesses {
         return new GroupWitnesses(data, log, open, absent, all, pace);
     }
 
-    /** The witnesses that others run: those of the policy that have an address. */
+    /** Returns the external witnesses: those with a URL in the policy. */
     private static List<RemoteWitness> others(Path policy, List<WitnessStatus> absent) {
         List<RemoteWitness> open = new ArrayList<>();
         if (!Files.exists(policy)) {
@@ -120,14 +120,14 @@ public final class LocalWitnesses {
                 name, "", CheckpointRules.NOTHING, Optional.empty(), 0, Optional.of(trouble), Optional.empty());
     }
 
-    /** All of them must sign; a file that is there is somebody's own. */
+    /** Writes a policy that requires all witnesses, unless the operator already has one. */
     private static void writePolicy(Path file, VerifierKey log, List<WitnessLink> witnesses) {
         if (!Files.exists(file)) {
             publish(file, policy(log, witnesses.stream().map(WitnessLink::key).toList(), "all"));
         }
     }
 
-    /** @param needed how many of them must sign: a number or {@code all} */
+    /** @param needed the required cosignatures: a number or {@code all} */
     static String policy(VerifierKey log, List<WitnessKey> witnesses, String needed) {
         StringBuilder text = new StringBuilder("# Whom to trust about this log: C2SP tlog-policy.\n");
         text.append("log ").append(log.text()).append('\n');
@@ -146,7 +146,7 @@ public final class LocalWitnesses {
 
     static void publish(Path file, String text) {
         try {
-            // whole or not at all: what is there is taken for somebody's own and never written again
+            // atomically, because an existing file is treated as the operator's and never rewritten
             new FileDisk(file.getParent()).publish(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Cannot write " + file, e);

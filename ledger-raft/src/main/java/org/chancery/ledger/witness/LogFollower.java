@@ -12,8 +12,8 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 
 /**
- * Follows a log from outside: reads its newest checkpoint, makes the consistency proof from its tiles and has the witness
- * decide, by the same rules as for a checkpoint that is brought to it.
+ * Polls a remote log's latest checkpoint, builds the consistency proof from its tiles and submits both to the witness,
+ * which applies the same rules as for a pushed checkpoint.
  */
 final class LogFollower {
 
@@ -25,25 +25,25 @@ final class LogFollower {
         this.witness = witness;
     }
 
-    /** What a look at the log led to. */
+    /** The result of one poll. */
     sealed interface Look {
 
-        /** It stands where it stood. */
+        /** The log has not changed. */
         record NothingNew(String origin, long size) implements Look {}
 
-        /** It is cosigned up to here. */
+        /** The log is now cosigned up to this size. */
         record Cosigned(String origin, long size) implements Look {}
 
-        /** It shows fewer entries than were cosigned: an old copy, or a lie; one that goes on is a lie. */
+        /** The log serves fewer entries than were cosigned: a stale copy or, if it persists, a rollback. */
         record WentBack(String origin, long size, long cosigned) implements Look {}
 
-        /** It shows what cannot be cosigned. */
+        /** The log serves a checkpoint that cannot be cosigned. */
         record Refused(Answer.Reason reason) implements Look {}
 
-        /** It could not be read. */
+        /** The log could not be read. */
         record Unreadable(String why) implements Look {}
 
-        /** The witness's own folder cannot be written. */
+        /** The witness's directory is not writable. */
         record Unable(String why) implements Look {}
     }
 
@@ -51,7 +51,7 @@ final class LogFollower {
         try {
             SignedNote note = SignedNote.parse(log.checkpoint());
             CheckpointText shown = CheckpointText.of(note);
-            // Who did not sign is told so before anything it says is weighed.
+            // Verify the signature before relying on the content.
             Optional<Answer.Reason> unsigned = witness.objection(shown.origin(), note);
             if (unsigned.isPresent()) {
                 return new Look.Refused(unsigned.get());
@@ -84,7 +84,7 @@ final class LogFollower {
                 new Look.Cosigned(shown.origin(), shown.head().size());
             case Answer.Refused(Answer.Reason reason) -> {
                 if (reason == Answer.Reason.NOT_CONSISTENT) {
-                    // The proof is made of the log's own tiles: it is the log that does not fit together.
+                    // The proof comes from the log's own tiles, so the log itself is inconsistent.
                     witness.keepInconsistent(shown.origin(), note);
                 }
                 yield new Look.Refused(reason);

@@ -12,10 +12,10 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.WitnessKey;
 
 /**
- * The witness that another node of the cluster runs in its process, asked over the group's own connections. Question and
- * answer are those of C2SP tlog-witness: the request's body or the path; the status, a line break, and the body.
+ * A client for another cluster node's witness, over the group's connections. It follows C2SP tlog-witness: the request
+ * is a body or a path, and the response is the status, a line feed and the body.
  *
- * @param member whose witness it is
+ * @param member the node that runs the witness
  */
 record MemberWitness(Members members, String member, WitnessKey key) implements OtherWitness {
 
@@ -25,7 +25,7 @@ record MemberWitness(Members members, String member, WitnessKey key) implements 
     private static final String HERE = "200\n";
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
-    /** Lets the other nodes ask this one's witness. */
+    /** Exposes the local witness to the other nodes. */
     static void serve(Members members, Witness witness) {
         PublishedFiles files = new PublishedFiles(witness);
         members.answer(TOPIC, body -> answer(witness, body).getBytes(StandardCharsets.UTF_8));

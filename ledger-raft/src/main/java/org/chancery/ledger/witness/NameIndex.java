@@ -5,38 +5,38 @@ import java.util.Optional;
 import org.chancery.ledger.verify.Rfc6962;
 
 /**
- * Where the newest record of each name is, in 32 bytes a name: the name by half of its SHA-256, the place, and eight
- * bytes of the SHA-256 of what is there. Open addressing, for millions of names. Not for several threads.
+ * An open-addressing index from a name to its latest record, for millions of names. Each takes 32 bytes: half of the
+ * name's SHA-256, the location, and eight bytes of the value's SHA-256. Not thread-safe.
  */
 final class NameIndex {
 
-    /** Bytes that stand for a name. */
+    /** Length of a hashed name. */
     static final int KEY = 16;
 
-    /** Longest record that can be noted: 256 MB. */
+    /** Largest indexable record: 256 MB. */
     static final int MAX_LENGTH = (1 << 28) - 1;
 
-    /** Longest file that can be noted: 32 GB. */
+    /** Largest indexable file: 32 GB. */
     static final long MAX_PLACE = (1L << 35) - 1;
 
     private static final int WIDTH = 4;
     private static final int LENGTH_BITS = 28;
 
-    /** Slots of four: both halves of the key, place and length and one, check; 0 in the third says that it is free. */
+    /** Four longs per slot: the two key halves, the packed offset and length plus one (0 if free), and the checksum. */
     private long[] slots = new long[WIDTH << 10];
 
     private int size;
 
     /**
-     * A record.
+     * The location of a record.
      *
-     * @param place where it begins in the file
-     * @param length of what it holds
-     * @param check {@link #check} of what it holds
+     * @param place its file offset
+     * @param length length of its value
+     * @param check {@link #check} of its value
      */
     record Place(long place, int length, long check) {}
 
-    /** What stands for a name: any two names differ in it, also those that are no Unicode. */
+    /** Hashes a name's UTF-16 units, so that even names with invalid Unicode stay distinct. */
     static byte[] key(String name) {
         ByteBuffer units = ByteBuffer.allocate(Character.BYTES * name.length());
         units.asCharBuffer().put(name);
@@ -45,7 +45,7 @@ final class NameIndex {
                 .array();
     }
 
-    /** Eight bytes by which what a record holds is known again. */
+    /** Returns the first eight bytes of a value's SHA-256. */
     static long check(byte[] held) {
         return ByteBuffer.wrap(Rfc6962.sha256(held)).getLong();
     }
@@ -60,7 +60,7 @@ final class NameIndex {
         return new Place(packed >>> LENGTH_BITS, (int) (packed & MAX_LENGTH), slots[slot + 3]);
     }
 
-    /** @return what it replaces */
+    /** @return the previous location, if any */
     Optional<Place> put(byte[] key, Place place) {
         if (4L * size >= 3L * (slots.length / WIDTH)) {
             grow();

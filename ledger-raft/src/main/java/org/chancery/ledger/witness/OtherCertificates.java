@@ -17,32 +17,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates of a witness that others run. Asked for are those of cases that ended here, before the last start too,
- * unless one is kept, and
- * of cases that somebody looks at, once the witness has stated as much as the case has entries, so many in a round and
- * no longer than a while; first what somebody looks at, then what was never asked for. What is not there yet, or does
- * not count, is asked for again after twice as many rounds as before, and keeps no other case waiting. What counted is
- * kept on the disk, so that a seal outlasts a witness that is away; so is what the witness signed later and what does not
- * count, since it takes back what counted before. Nothing that is read from there is believed without its signature. May be used by any thread; {@link #round} by one.
+ * Fetches and stores one remote witness's case certificates. It requests those of ended cases that it lacks, including
+ * from before the last restart, and of cases that a user views, once the witness's statement covers the case. Each
+ * polling round is limited in count and time; viewed cases come first, then those never requested. Missing or rejected
+ * certificates are retried with exponential backoff, without blocking other cases.
+ *
+ * <p>Accepted certificates are persisted, so a case stays certified while the witness is offline. Later rejected ones
+ * are persisted too, because they retract the accepted one. Stored certificates are trusted only after signature
+ * verification. Thread-safe, but {@link #round} must be called by one thread.
  */
 final class OtherCertificates {
 
     private static final Logger LOG = LoggerFactory.getLogger(OtherCertificates.class);
 
-    /** More cases than this are asked for once somebody looks at them. */
+    /** Cases beyond this limit are fetched only when viewed. */
     private static final int MOST_WANTED = 20_000;
 
     private static final int QUESTIONS = 200;
 
-    /** All parts are looked through within minutes, if nothing is missing. */
+    /** If nothing is missing, all buckets are scanned within minutes. */
     private static final int PARTS_A_ROUND = 8;
 
     private static final Duration WHILE = Duration.ofSeconds(10);
 
-    /** In rounds: an hour, as often as {@link OtherJudges} asks. */
+    /** An hour at the polling interval of {@link OtherJudges}. */
     private static final long LONGEST_WAIT = 240;
 
-    /** In rounds: who looks again and again at a case does not make it be asked for more often. */
+    /** Rounds during which viewing a case again triggers no new request. */
     private static final long FRESH = 4;
 
     private final OtherWitness witness;
@@ -57,7 +58,7 @@ final class OtherCertificates {
     private int looked;
     private long round;
 
-    /** The newest of so many. */
+    /** A map that retains only its newest entries. */
     private static final class Bounded<T> extends LinkedHashMap<String, T> {
         private static final long serialVersionUID = 1;
 
@@ -68,10 +69,10 @@ final class OtherCertificates {
     }
 
     /**
-     * @param last index of the case's last entry, as far as it is known here
-     * @param looked whether somebody looks at it
-     * @param tries how often it was asked for in vain
-     * @param due the round from which on it is asked for
+     * @param last index of the case's last entry, as known locally
+     * @param looked whether a user is viewing the case
+     * @param tries number of failed attempts
+     * @param due the first round in which to request it
      */
     private record Wanted(
             String caseName, long last, Optional<RemoteCertificates.Course> own, boolean looked, int tries, long due) {
@@ -81,7 +82,7 @@ final class OtherCertificates {
             return looked ? 0 : tries == 0 ? 1 : 2;
         }
 
-        /** It was not answered, which says nothing of this case: at the end of the queue, without a longer wait. */
+        /** Moves the case to the end of the queue without backoff, after a failure unrelated to it. */
         Wanted behindOthers(long round) {
             return new Wanted(caseName, last, own, false, Math.max(tries, 1), round + 1);
         }
@@ -92,7 +93,7 @@ final class OtherCertificates {
         }
     }
 
-    /** @param files where what counted is kept, of this witness alone */
+    /** @param files the store for this witness's accepted certificates */
     OtherCertificates(String origin, OtherWitness witness, CertificateFiles files) {
         this.witness = witness;
         this.remote = new RemoteCertificates(origin, witness);
@@ -100,7 +101,7 @@ final class OtherCertificates {
         this.refused = files.refused();
     }
 
-    /** A witness of this process certifies this: the other one is asked for the same. */
+    /** Queues a request for a case that a local witness has certified. */
     synchronized void ended(CaseCertificateNote own) {
         boolean looked = Optional.ofNullable(wanted.get(own.caseName()))
                 .filter(Wanted::looked)
@@ -108,14 +109,14 @@ final class OtherCertificates {
         want(own.caseName(), own.last(), Optional.of(RemoteCertificates.Course.of(own)), looked);
     }
 
-    /** What was certified here before the last start, too, is asked for, a little in each round. */
+    /** Also requests, a few per round, the cases certified locally before the last restart. */
     synchronized void catchUpWith(Certificates certificates) {
         own = Optional.of(certificates);
     }
 
     private synchronized void catchUp() {
         if (own.isEmpty() || wanted.size() > QUESTIONS) {
-            return; // what is wanted already comes first
+            return; // already queued cases come first
         }
         for (int left = PARTS_A_ROUND; left > 0 && missed.isEmpty() && looked < CertificateFiles.PARTS; left--) {
             missed.addAll(own.get().missing(looked++, files));
@@ -125,7 +126,7 @@ final class OtherCertificates {
         }
     }
 
-    /** Somebody wants to know how this case stands; its certificate may have been replaced, or never been asked for. */
+    /** Queues a case that a user is viewing, since its certificate may be outdated or missing. */
     synchronized void lookedAt(String caseName, long last) {
         Wanted known = wanted.get(caseName);
         boolean fresh = Optional.ofNullable(answered.get(caseName))
@@ -140,27 +141,27 @@ final class OtherCertificates {
         wanted.put(caseName, new Wanted(caseName, last, own, looked, 0, 0));
     }
 
-    /** What it certified of a case, whoever signed it: whose keys count, the reader's policy says. */
+    /** Finds a case's stored certificate. The caller's policy decides whether its signer is trusted. */
     Optional<CaseCertificateNote> of(String caseName) {
         return files.of(caseName);
     }
 
-    /** What it signed of a case last that does not count, whoever signed it; older perhaps than {@link #of}. */
+    /** Finds a case's last rejected certificate, by any signer; it may be older than {@link #of}. */
     Optional<CaseCertificateNote> refused(String caseName) {
         return refused.of(caseName);
     }
 
-    /** Why what it answered last about a case does not count. */
+    /** Returns why the last response for a case was rejected. */
     synchronized Optional<String> refusal(String caseName) {
         return Optional.ofNullable(refusals.get(caseName));
     }
 
     /**
-     * Asks for what is wanted.
+     * Runs one polling round.
      *
-     * @param keys that are trusted for it
-     * @param said its newest statement of lawfulness
-     * @throws Trouble if it cannot be asked, or not so often; the rest is asked for in the next round
+     * @param keys the witness's trusted keys
+     * @param said its latest conformance statement
+     * @throws Trouble if it is unreachable or rate-limited; the rest is requested in the next round
      */
     void round(List<VerifierKey> keys, Lawfulness said, ShownLog shown) throws Trouble {
         catchUp();
@@ -189,7 +190,7 @@ final class OtherCertificates {
         }
     }
 
-    /** What could not be judged may be by now. */
+    /** An unchecked verdict is not final, since the case may have been checked by now. */
     private static boolean suffices(CaseCertificateNote certificate, Wanted one) {
         return certificate.head().size() > one.last
                 && certificate.last() >= one.last
@@ -206,14 +207,14 @@ final class OtherCertificates {
         wanted.remove(one.caseName, one);
     }
 
-    /** Whatever it is that does not answer: the next round begins with another case. */
+    /** Requeues the case, so that the next round starts with another. */
     private synchronized void putOff(Wanted one) {
         if (wanted.remove(one.caseName, one)) {
             wanted.put(one.caseName, one.behindOthers(round));
         }
     }
 
-    /** Before the witness has judged a case's last entry there is nothing to be had. */
+    /** Starts a round and returns the due cases whose last entry the witness has checked. */
     private synchronized List<Wanted> due(long judged) {
         round++;
         return wanted.values().stream()
@@ -237,13 +238,13 @@ final class OtherCertificates {
                 keepRefused(signed.certificate(), keys);
             }
             settle(one, Optional.empty(), Optional.of(e.getMessage()));
-        } catch (RuntimeException e) { // one case must not stand in the way of all others
+        } catch (RuntimeException e) { // one case must not block the others
             LOG.error("{} on case {} could not be checked", witness.key().name(), one.caseName, e);
             settle(one, Optional.empty(), Optional.of("its response could not be checked: " + e.getMessage()));
         }
     }
 
-    /** A disk that is full is none of the witness's doing. */
+    /** Stores a certificate, reporting a full disk as a local problem rather than the witness's. */
     private void keep(CaseCertificateNote certificate) throws Trouble {
         try {
             files.keep(certificate);
@@ -252,10 +253,10 @@ final class OtherCertificates {
         }
     }
 
-    /** If it cannot be kept, what it takes back must not count either: that is asked for again. */
+    /** If a rejected certificate cannot be stored, deletes the one it retracts, so that it is fetched again. */
     private void keepRefused(CaseCertificateNote certificate, List<VerifierKey> keys) throws IOException {
         if (isTakenBack(certificate, keys)) {
-            return; // by one that is newer still
+            return; // superseded by a newer rejected certificate
         }
         try {
             refused.keep(certificate);
@@ -273,9 +274,9 @@ final class OtherCertificates {
         refusals.remove(one.caseName);
         refusal.ifPresent(why -> refusals.put(one.caseName, why));
         boolean settled = answer.filter(certificate -> certificate.head().size() > one.last)
-                .filter(certificate -> certificate.verdict() != Sealing.Verdict.NOT_JUDGED) // a model may come yet
+                .filter(certificate -> certificate.verdict() != Sealing.Verdict.NOT_JUDGED) // the model may become available later
                 .isPresent();
-        boolean same = one.equals(wanted.get(one.caseName)); // more may be wanted of it by now
+        boolean same = one.equals(wanted.get(one.caseName)); // the request may have been replaced meanwhile
         if (same) {
             wanted.remove(one.caseName);
         }

@@ -24,9 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What witnesses that others run state of this log's lawfulness and certify of its cases, asked for again and again,
- * each on a thread of its own: one that is slow keeps no other waiting. Their judges' keys are read anew each time, so
- * that one that is added counts from then on.
+ * Polls remote witnesses for their conformance statements and case certificates, on one thread each so that a slow one
+ * delays no other. The trusted keys are reloaded on every poll, so a new key takes effect immediately.
  */
 final class OtherJudges implements AutoCloseable {
 
@@ -36,10 +35,10 @@ final class OtherJudges implements AutoCloseable {
 
     private static final long STOP_MILLIS = 2_000;
 
-    /** In rounds: a judge that reads what is new states something newer within minutes. */
+    /** Polls without progress before a witness is reported; a healthy one advances within minutes. */
     private static final int PATIENCE = 40;
 
-    /** So many times as often as others the witnesses of this cluster are asked: cases wait for their certificates. */
+    /** This cluster's own witnesses are polled this many times as often, since cases wait for their certificates. */
     private static final int MEMBERS = 10;
 
     private final List<OtherWitness> witnesses;
@@ -49,7 +48,7 @@ final class OtherJudges implements AutoCloseable {
     private final Map<String, Lawfulness> newest = new ConcurrentHashMap<>();
     private final Map<String, JudgeSilence> silences = new ConcurrentHashMap<>();
     private final List<Thread> threads;
-    /** In how many rounds one has stated nothing newer, although there was more to be stated. */
+    /** Consecutive polls without a newer statement although the log was ahead, by witness. */
     private final Map<String, Integer> behind = new ConcurrentHashMap<>();
 
     private final Map<String, OtherCertificates> certificates;
@@ -57,12 +56,12 @@ final class OtherJudges implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Begins at once.
+     * Starts polling.
      *
-     * @param keys file with the keys of judges that are trusted, {@link JudgeKeys}; each is named as its witness, with
-     *     {@code /lawfulness} behind
-     * @param kept folder for their certificates of cases
-     * @param pace how often they are asked
+     * @param keys file of trusted conformance keys ({@link JudgeKeys}), each named after its witness plus
+     *     {@code /lawfulness}
+     * @param kept directory for the fetched case certificates
+     * @param pace the polling interval
      */
     OtherJudges(String origin, List<OtherWitness> witnesses, Path keys, Path kept, Duration pace) {
         this.witnesses = List.copyOf(witnesses.stream()
@@ -85,12 +84,12 @@ final class OtherJudges implements AutoCloseable {
                 .toList();
     }
 
-    /** Names of witnesses are written as addresses are; those of files are not. */
+    /** Hashes the witness's name, which resembles a URL and is not a valid file name. */
     private static Path folder(Path kept, OtherWitness witness) {
         return kept.resolve(Witness.originHash(witness.key().name()).substring(0, 16));
     }
 
-    /** Whose judge is trusted must not look as if it had nothing to say until it is asked. */
+    /** Marks a trusted witness as pending, so that it does not look healthy before the first poll. */
     private void awaited(OtherWitness witness) {
         String name = witness.key().name();
         try {
@@ -102,7 +101,7 @@ final class OtherJudges implements AutoCloseable {
         }
     }
 
-    /** This log has shown this much. */
+    /** Sets the latest cosigned head of this log. */
     synchronized void cosigned(Head head, LogView log) {
         boolean first = shown.isEmpty();
         shown = Optional.of(new ShownLog(head, log));
@@ -117,17 +116,17 @@ final class OtherJudges implements AutoCloseable {
                 .toList();
     }
 
-    /** A witness of this process certifies this: the others are asked for theirs. */
+    /** Requests the remote certificates for a case that a local witness has certified. */
     void ended(CaseCertificateNote own) {
         certificates.values().forEach(one -> one.ended(own));
     }
 
-    /** What a witness of this process certified before: the others are asked for what of it they were not. */
+    /** Requests the missing remote certificates for cases certified locally in the past. */
     void catchUpWith(Certificates own) {
         certificates.values().forEach(one -> one.catchUpWith(own));
     }
 
-    /** What they certified of a case, which somebody looks at. */
+    /** Returns the remote certificates for a case that a user is viewing, and queues a refresh. */
     List<CaseCertificateNote> certificates(String caseName, long last) {
         certificates.values().forEach(one -> one.lookedAt(caseName, last));
         return certificates.values().stream()
@@ -135,14 +134,14 @@ final class OtherJudges implements AutoCloseable {
                 .toList();
     }
 
-    /** What they signed of it that does not count. */
+    /** Returns their rejected certificates for the case. */
     List<CaseCertificateNote> refused(String caseName) {
         return certificates.values().stream()
                 .flatMap(one -> one.refused(caseName).stream())
                 .toList();
     }
 
-    /** By the names of their judges' keys: why there is nothing that counts of a case, as far as that is known. */
+    /** Returns the known reasons why a case has no accepted certificate, by conformance key name. */
     Map<String, String> reasons(String caseName) {
         Map<String, String> reasons = new HashMap<>();
         certificates.forEach((name, one) -> one.refusal(caseName)
@@ -155,7 +154,7 @@ final class OtherJudges implements AutoCloseable {
         return witness + "/" + Witness.LAWFULNESS;
     }
 
-    /** Why nothing newer of this witness is shown. */
+    /** Returns why there is no newer statement from this witness. */
     Optional<JudgeSilence> silence(String witness) {
         return Optional.ofNullable(silences.get(witness));
     }
@@ -175,7 +174,7 @@ final class OtherJudges implements AutoCloseable {
         }
     }
 
-    /** One that is slow must not make what the next one says look as if it were ahead of this log. */
+    /** Read on each use, so that after a slow request a response does not appear to be ahead of this log. */
     private synchronized ShownLog shown() {
         return shown.orElseThrow();
     }
@@ -209,8 +208,8 @@ final class OtherJudges implements AutoCloseable {
     }
 
     /**
-     * Asks for its newest statement. One that cannot be used leaves the one before, against which certificates are held:
-     * whose judge reads all entries anew has certified cases long ago.
+     * Fetches the latest statement. If it is unusable, the previous one stays in use for validating certificates: a
+     * witness that is replaying the log has already certified cases.
      */
     private Optional<Trouble> state(OtherWitness witness, List<VerifierKey> trusted) throws Trouble {
         String name = witness.key().name();
@@ -228,7 +227,7 @@ final class OtherJudges implements AutoCloseable {
         }
     }
 
-    /** What it stated before counts on; that it states no more must not look as if there were nothing to say. */
+    /** Reports a witness that has stopped issuing statements. Its earlier statement remains valid. */
     private void requireProgress(String name, Optional<Lawfulness> before, Lawfulness now) throws Trouble {
         boolean same = before.filter(said -> said.equals(now)).isPresent();
         boolean waits = same && now.head().size() < shown().head().size();

@@ -3,18 +3,18 @@ package org.chancery.ledger.witness;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A witness of another process, which states and certifies things that this node can ask for. */
+/** A client for a witness in another process, which also serves statements and certificates. */
 interface OtherWitness extends WitnessLink {
 
     /**
-     * What it has at a path of {@link PublishedFiles}; empty if nothing is there.
+     * Reads a {@link PublishedFiles} path; empty if it is not found.
      *
-     * @param maxBytes the most that is read
-     * @throws Web.BadAnswer if it answers, but not with what can be used
-     * @throws IOException if it cannot be asked, or not so often
+     * @param maxBytes the response size limit
+     * @throws Web.BadAnswer if the response is unusable
+     * @throws IOException if the witness is unreachable or rate-limited
      */
     Optional<byte[]> read(String path, int maxBytes) throws IOException;
 
-    /** Whether it is a member of this node's own cluster, which may be asked more often than others. */
+    /** Returns whether the witness belongs to this cluster and so may be polled more often. */
     boolean isMember();
 }

@@ -15,9 +15,8 @@ import org.chancery.ledger.verify.ProofVerifier;
 import org.chancery.ledger.verify.SignedNote;
 
 /**
- * Holds what another witness has cosigned of a log against what this one has. A log that shows each of them a history of
- * its own deceives neither by itself; but it has signed both, and this finds it. The other witness is believed in
- * nothing: it is the log's signature that counts.
+ * Compares a peer witness's cosigned checkpoint with this witness's. Neither alone can detect a log that serves each a
+ * different history, but the log has signed both. The peer is not trusted: only the log's signature counts.
  */
 final class PeerComparison {
 
@@ -34,35 +33,35 @@ final class PeerComparison {
         this.peer = peer;
     }
 
-    /** What a comparison led to. */
+    /** The result of a comparison. */
     sealed interface Found {
 
         URI peer();
 
-        /** Whether the two were held against each other at all; otherwise nothing is known of whether they agree. */
+        /** Returns whether a comparison took place; otherwise agreement is unknown. */
         default boolean isCompared() {
             return this instanceof Same || this instanceof Contradiction;
         }
 
-        /** One history, up to the smaller of the two sizes. */
+        /** The histories match up to the smaller size. */
         record Same(URI peer, long size) implements Found {}
 
-        /** One of them has cosigned nothing yet. */
+        /** One of the witnesses has cosigned nothing yet. */
         record Nothing(URI peer) implements Found {}
 
-        /** The log has signed two histories: both checkpoints are kept as proof. */
+        /** The log has signed two histories; both checkpoints are stored as evidence. */
         record Contradiction(URI peer, long theirs, long ours) implements Found {}
 
-        /** It shows what the log did not sign, or no checkpoint. That proves nothing against the log. */
+        /** The peer serves no checkpoint signed by the log. This proves nothing against the log. */
         record Worthless(URI peer, String why) implements Found {}
 
-        /** It could not be compared now. */
+        /** The comparison failed temporarily. */
         record Unreadable(URI peer, String why) implements Found {}
     }
 
     /**
-     * @param origin of the log
-     * @param log as it shows itself to this witness
+     * @param origin the log's name
+     * @param log the log as served to this witness
      */
     Found compare(String origin, RemoteLog log) {
         try {
@@ -104,7 +103,7 @@ final class PeerComparison {
             return new Found.Nothing(peer);
         }
         if (CheckpointRules.isSplit(theirs, own)) {
-            witness.add(new AddCheckpoint(own.size(), List.of(), note, shown)); // which keeps both
+            witness.add(new AddCheckpoint(own.size(), List.of(), note, shown)); // stores both as evidence
             return new Found.Contradiction(peer, theirs.size(), own.size());
         }
         if (!theirs.equals(own) && !joined(theirs, own, log)) {

@@ -7,10 +7,14 @@ import org.chancery.ledger.Lawfulness;
 import org.chancery.ledger.verify.SignedNote;
 
 /**
- * What a witness has to show of the logs that it follows, by path: {@code /<origin hash>/checkpoint}, the newest that it
- * cosigned; {@code /<origin hash>/lawfulness}, its newest statement; {@code /<origin hash>/lawfulness/<sha256 in hex>},
- * the list that this statement was signed with; {@code /<origin hash>/certificates/<sha256 of a case's pseudonym in
- * hex>}, its certificate of a case that has ended.
+ * The resources that a witness publishes for each log, by path:
+ *
+ * <ul>
+ *   <li>{@code /<origin hash>/checkpoint}: the latest cosigned checkpoint
+ *   <li>{@code /<origin hash>/lawfulness}: the latest conformance statement
+ *   <li>{@code /<origin hash>/lawfulness/<sha256 in hex>}: that statement's findings
+ *   <li>{@code /<origin hash>/certificates/<sha256 of a case's pseudonym in hex>}: the certificate of an ended case
+ * </ul>
  */
 record PublishedFiles(Witness witness) {
 
@@ -18,12 +22,12 @@ record PublishedFiles(Witness witness) {
     private static final Pattern LAWFULNESS = Pattern.compile("/([0-9a-f]{64})/lawfulness(?:/([0-9a-f]{64}))?");
     private static final Pattern CERTIFICATE = Pattern.compile("/([0-9a-f]{64})/certificates/([0-9a-f]{64})");
 
-    /** The path of what a witness has about a log. */
+    /** Returns the path of a resource for a log. */
     static String about(String origin, String what) {
         return "/" + Witness.originHash(origin) + what;
     }
 
-    /** Whether this asks for a certificate, which is looked up on the disk. */
+    /** Returns whether the path refers to a certificate, which needs a disk read. */
     static boolean isCertificate(String path) {
         return CERTIFICATE.matcher(path).matches();
     }

@@ -7,13 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/**
- * How many questions each network may ask: so many at once, then so many a second. Behind a server that asks for all,
- * they share. May be used by any thread.
- */
+/** A token bucket rate limiter per client network. Clients behind a proxy share a bucket. Thread-safe. */
 final class Quota {
 
-    /** Whose last question is longest ago is forgotten, which gives them no more than a full measure. */
+    /** The least recently used network is evicted, which at worst refills its bucket. */
     private static final int NETWORKS = 1_000;
 
     private static final int NETWORK_BYTES = 8;
@@ -34,21 +31,21 @@ final class Quota {
 
     private record Left(double questions, long at) {}
 
-    /** @param nanos a clock that never goes back, as {@link System#nanoTime} */
+    /** @param nanos a monotonic clock such as {@link System#nanoTime} */
     Quota(int atOnce, int aSecond, LongSupplier nanos) {
         this.atOnce = atOnce;
         this.aSecond = aSecond;
         this.nanos = nanos;
     }
 
-    /** An IPv4 address, or the first 64 bits of an IPv6 address, since one line has all the others. */
+    /** Returns an IPv4 address, or the /64 prefix of an IPv6 address, since one subscriber has a whole /64. */
     static String network(InetAddress address) {
         return address instanceof Inet6Address
                 ? HexFormat.of().formatHex(address.getAddress(), 0, NETWORK_BYTES) + "::/64"
                 : address.getHostAddress();
     }
 
-    /** @return whether this network may ask one now */
+    /** @return whether this network may make a request now */
     synchronized boolean take(String network) {
         long now = nanos.getAsLong();
         Left before = networks.getOrDefault(network, new Left(atOnce, now));

@@ -17,7 +17,7 @@ import org.chancery.ledger.verify.ProofVerifier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What one judge was given, and what it found; with a memory, if it has rules. For one thread. */
+/** One checker's pass over a log: its position, its findings and, if supported, its state store. Not thread-safe. */
 final class Reading implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reading.class);
@@ -42,12 +42,12 @@ final class Reading implements Closeable {
         memory.ifPresent(judge::begin);
     }
 
-    /** From the first entry on. */
+    /** Starts at the first entry. */
     static Reading anew(Judge judge, JudgeFolder folder) {
         return new Reading(judge, new MerkleFrontier(), List.of(), folder, fresh(judge, folder));
     }
 
-    /** Without a disk there is no memory; judging needs none. */
+    /** Creates a state store if possible; checking also works without one. */
     private static Optional<WitnessMemory> fresh(Judge judge, JudgeFolder folder) {
         if (judge.rules().isEmpty()) {
             return Optional.empty();
@@ -61,10 +61,10 @@ final class Reading implements Closeable {
     }
 
     /**
-     * Where a judge of the same rules put by, if what it was given then is how the cosigned tree begins; empty, and said
-     * in the log, if there is nothing that holds.
+     * Resumes from a snapshot with the same rules version, if its tree is a prefix of the cosigned one. An invalid
+     * snapshot is logged and ignored.
      *
-     * @throws LedgerException.Unavailable if the log cannot be asked now
+     * @throws LedgerException.Unavailable if the log is temporarily unavailable
      */
     static Optional<Reading> goingOn(Supplier<Judge> judges, JudgeFolder folder, Head cosigned, LogView log) {
         Judge judge = judges.get();
@@ -102,11 +102,11 @@ final class Reading implements Closeable {
     }
 
     /**
-     * Gives the judge what it has not seen yet.
+     * Feeds the new entries to the checker.
      *
-     * @param goOn asked each time after some entries; none are given after it said no
-     * @throws JudgeMemory.Contradicted if the log shows other entries than were judged
-     * @throws LedgerException if entries cannot be had now
+     * @param goOn called after each batch; false stops the run
+     * @throws JudgeMemory.Contradicted if the log serves entries other than those checked
+     * @throws LedgerException if entries are temporarily unavailable
      */
     void upTo(long size, LogView log, BooleanSupplier goOn) {
         memory.ifPresent(known -> known.reading(log));
@@ -127,9 +127,9 @@ final class Reading implements Closeable {
         try {
             judgements = judge.judge(leaf, entry);
         } catch (LedgerException | JudgeMemory.Contradicted e) {
-            throw e; // it is given the same entry again, or all of them
+            throw e; // the entry is retried, or the log is replayed
         } catch (RuntimeException e) {
-            // What cannot be read is never taken for lawful; and one bad entry does not silence the witness.
+            // An unreadable entry never counts as conformant, and must not stop the witness.
             return List.of(new Judgement.NotJudged(
                     leaf, "the judge failed: " + e.getClass().getSimpleName()));
         }
@@ -142,7 +142,7 @@ final class Reading implements Closeable {
         return judge;
     }
 
-    /** Size and root of what was judged. */
+    /** Returns the tree head of the checked entries. */
     Head head() {
         return seen.head();
     }
@@ -151,7 +151,7 @@ final class Reading implements Closeable {
         return findings;
     }
 
-    /** Keeps all this on the disk, if there is a memory. */
+    /** Saves a snapshot, if there is a state store. */
     void keep() throws IOException {
         if (memory.isPresent()) {
             byte[] rest = judge.putBy();

@@ -20,10 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a judge put by, one record after the other, each {@code length (4 bytes), key of its name (16), what it holds};
- * the last one of a name counts. Of a file of before nothing is believed that the witness has not signed for
- * ({@link Extent}), and of what is in it now nothing that is not what this process read or wrote: an index in memory
- * knows each record by its hash.
+ * An append-only key-value file for checker state. Each record is {@code length (4 bytes), hashed name (16), value},
+ * and the last record of a name wins. An existing file is trusted only as far as the witness signed it
+ * ({@link Extent}). Every later read is verified against a checksum in the in-memory index.
  */
 final class RecordFile implements Closeable {
 
@@ -31,13 +30,13 @@ final class RecordFile implements Closeable {
 
     private static final int HEAD = Integer.BYTES + NameIndex.KEY;
 
-    /** A file is rewritten when more than half of it, and this much, is of no use any more. */
+    /** A file is compacted when more than half of it, and more than this, is obsolete. */
     private static final long WASTE = 1 << 20;
 
     private static final int BUFFER = 1 << 16;
 
     /**
-     * What of which file the witness signs for.
+     * The file prefix that the witness signs.
      *
      * @param digest SHA-256 of its first {@code length} bytes
      */
@@ -59,7 +58,7 @@ final class RecordFile implements Closeable {
         this.in = new RandomAccessFile(file.toFile(), "r");
     }
 
-    /** An empty one. */
+    /** Creates an empty file. */
     static RecordFile create(Path file, Disk disk) throws IOException {
         disk.create(file).close();
         disk.syncFolder(file.getParent());
@@ -69,16 +68,16 @@ final class RecordFile implements Closeable {
     }
 
     /**
-     * One of before, as far as the witness signed for it.
+     * Opens an existing file up to its signed extent.
      *
-     * @throws IOException if it is not what was signed for; says why
+     * @throws IOException if it does not match the extent
      */
     static RecordFile open(Path folder, Extent extent, Disk disk) throws IOException {
         RecordFile records = new RecordFile(folder.resolve(extent.file()), disk);
         try {
             records.read(extent);
             if (Files.size(records.file) > extent.length()) {
-                disk.truncate(records.file, extent.length()); // what was written after it was kept last
+                disk.truncate(records.file, extent.length()); // drop anything written after the last snapshot
             }
             records.out = disk.extend(records.file);
             return records;
@@ -116,7 +115,7 @@ final class RecordFile implements Closeable {
         length += HEAD + held.length;
     }
 
-    /** What was put by last under this name. */
+    /** Returns the latest value stored under this name. */
     synchronized Optional<byte[]> get(String name) {
         return index.get(NameIndex.key(name)).map(this::held);
     }
@@ -135,7 +134,7 @@ final class RecordFile implements Closeable {
         return held;
     }
 
-    /** Puts by under this name. It is not synced. */
+    /** Stores a value without syncing. */
     synchronized void put(String name, byte[] held) {
         put(NameIndex.key(name), held);
     }
@@ -159,7 +158,7 @@ final class RecordFile implements Closeable {
         note(key, held);
     }
 
-    /** Of a record that was written in part nothing may stay. */
+    /** Truncates a partly written record. */
     private void takeBack() {
         try {
             out.close();
@@ -171,7 +170,7 @@ final class RecordFile implements Closeable {
         }
     }
 
-    /** Makes durable what was put by so far, and says what that is. */
+    /** Syncs the file and returns its durable extent. */
     synchronized Extent sync() throws IOException {
         if (broken) {
             throw new IOException(file + " cannot be written");
@@ -193,7 +192,7 @@ final class RecordFile implements Closeable {
         return length - useful > Math.max(useful, WASTE);
     }
 
-    /** Copies what counts to an empty one. */
+    /** Copies the live records to an empty file. */
     synchronized void copyTo(RecordFile fresh) throws IOException {
         try (DataInputStream data = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), BUFFER))) {
             for (long at = 0; at < length; ) {

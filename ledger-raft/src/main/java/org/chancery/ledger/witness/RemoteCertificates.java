@@ -15,13 +15,12 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * Fetches the certificate of one case from a witness that others run. It counts only if it is signed with the key that
- * is trusted for it, over this log's own history, about entries that are this case's, and if the witness's own statement
- * of lawfulness does not gainsay it.
+ * Fetches one case's certificate from a remote witness. It is accepted only if it is signed with the trusted key,
+ * matches this log's history, refers to this case's entries and agrees with the witness's own conformance statement.
  */
 final class RemoteCertificates {
 
-    /** In bytes: one case with some hundred findings. */
+    /** Enough for a case with several hundred findings. */
     static final int MAX_BYTES = 256 * 1024;
 
     private final String origin;
@@ -33,15 +32,15 @@ final class RemoteCertificates {
     }
 
     /**
-     * What the witness certifies of a case; empty if it has no certificate of it.
+     * Fetches and validates a case's certificate; empty if the witness has none.
      *
-     * @param last index of the case's last entry, as far as it is known here
-     * @param known what it certified before
-     * @param own what a witness of this process certifies of the same case
-     * @param said the witness's newest statement of lawfulness
-     * @throws Trouble if what it answers does not count; {@link Trouble.Refused} if it has signed it all the same, and
-     *     not before what is known
-     * @throws IOException if it cannot be asked: others cannot be asked for either
+     * @param last index of the case's last entry, as known locally
+     * @param known the witness's previous certificate
+     * @param own the case's range according to a local witness
+     * @param said the witness's latest conformance statement
+     * @throws Trouble if the response is rejected; {@link Trouble.Refused} if it is nevertheless validly signed and not
+     *     older than the previous one
+     * @throws IOException if the witness is unreachable, which affects all cases
      */
     Optional<CaseCertificateNote> of(
             String caseName,
@@ -90,7 +89,7 @@ final class RemoteCertificates {
         requireStated(certificate, said, shown.log());
     }
 
-    /** Whether what is answered for one case can be used says nothing about the others. */
+    /** Treats an unusable response as a failure of this case only. */
     private Optional<byte[]> find(String path) throws Trouble, IOException {
         try {
             return witness.read(path, MAX_BYTES);
@@ -106,7 +105,7 @@ final class RemoteCertificates {
                 return read;
             }
         } catch (MalformedTextException e) {
-            // as one that is written otherwise than it was signed
+            // handled like a non-canonical certificate
         }
         throw new Trouble("its response is not a certificate");
     }
@@ -124,7 +123,7 @@ final class RemoteCertificates {
         }
     }
 
-    /** The entries between which it says that the case lies are the case's own. */
+    /** Checks that the stated first and last entries belong to the case. */
     private static void requireEntries(CaseCertificateNote certificate, LogView log) throws Trouble {
         OptionalLong first = certificate.first();
         if (first.isEmpty()
@@ -140,9 +139,9 @@ final class RemoteCertificates {
     }
 
     /**
-     * What it stated before it certified; certificates are signed first, so the statement is never ahead of them. What
-     * could not be judged is stated of an entry, so only of an entry that tells of no other case it is known to be about
-     * this one.
+     * Checks the certificate against the witness's statement, which is never ahead of it because certificates are
+     * signed first. An unchecked finding names only an entry, so it counts against this case only if the entry concerns
+     * no other.
      */
     private static void requireStated(CaseCertificateNote certificate, Lawfulness said, LogView log) throws Trouble {
         if (!certificate.verdict().seals()) {
@@ -174,10 +173,10 @@ final class RemoteCertificates {
     }
 
     /**
-     * Where a case lies, as a witness of this process certified it.
+     * A case's position in the log, as certified by a local witness.
      *
      * @param last index of its last entry
-     * @param about its first entry and its model, see {@link CaseCertificateNote#about}
+     * @param about its first entry and model; see {@link CaseCertificateNote#about}
      */
     record Course(long last, Object about) {
 
@@ -185,7 +184,7 @@ final class RemoteCertificates {
             return new Course(certificate.last(), certificate.about());
         }
 
-        /** Two that judged the same entries say alike where the case begins, under which model, and where it ends. */
+        /** Witnesses that checked the same entries must agree on the case's start, model and end. */
         void requireSame(CaseCertificateNote certificate) throws Trouble {
             boolean hides = certificate.head().size() > last && certificate.last() < last;
             if (hides || !certificate.about().equals(about)) {

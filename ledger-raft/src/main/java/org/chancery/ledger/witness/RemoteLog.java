@@ -16,8 +16,8 @@ import org.chancery.ledger.log.TilePath;
 import org.chancery.ledger.log.TreeProofs;
 
 /**
- * A log over HTTP, C2SP tlog-tiles. Of what it says nothing is believed here; who asks must check where it leads. Errors
- * of the network are {@link UncheckedIOException}.
+ * An HTTP client for a C2SP tlog-tiles log. It verifies nothing, so callers must. Network errors in views are thrown as
+ * {@link UncheckedIOException}.
  */
 final class RemoteLog {
 
@@ -41,7 +41,7 @@ final class RemoteLog {
         return new String(get("/checkpoint", MAX_CHECKPOINT), StandardCharsets.UTF_8);
     }
 
-    /** The log as it was at this size; tiles of hashes that were read once are not read again. */
+    /** Returns a view of the log at this size, which caches hash tiles. */
     LogView at(long size) {
         return new View(size);
     }
@@ -75,7 +75,7 @@ final class RemoteLog {
         @Override
         public List<byte[]> entries(long from, long to) {
             long bundle = from / Tiles.WIDTH;
-            // not kept: who judges a log reads each bundle once, and all of them
+            // not cached: a checker reads every bundle once
             byte[] all = fetch("/tile/entries/", bundle, width(size, bundle), MAX_BUNDLE);
             List<byte[]> entries = new ArrayList<>();
             ByteBuffer in = ByteBuffer.wrap(all);

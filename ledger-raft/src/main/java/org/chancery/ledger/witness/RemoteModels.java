@@ -17,18 +17,17 @@ import org.chancery.ledger.Judges;
 import org.chancery.ledger.verify.Rfc6962;
 
 /**
- * Models by hash over HTTP, {@code GET /models/{sha256}} beside the log. A text that has another hash is none. What could
- * not be had is not asked for again for a while, and nothing at all of a server that does not answer: otherwise every
- * entry that names a model would wait for it. Safe for use by several threads.
+ * Fetches models by hash from {@code GET /models/{sha256}} under the log's prefix, and verifies the hash. Failures are
+ * cached for a while, per model or for an unreachable server, so that not every entry waits for a timeout. Thread-safe.
  */
 final class RemoteModels implements Judges.Models {
 
-    /** Bytes of the longest file. */
+    /** Maximum file size. */
     static final int MAX_BYTES = 8 * 1024 * 1024;
 
     static final Duration AGAIN = Duration.ofMinutes(1);
 
-    /** More are forgotten, the oldest first, and asked for again: a log can name as many as it likes. */
+    /** Bounds the failure cache, evicting the oldest, since a log can reference any number of models. */
     private static final int MAX_MISSING = 1_000;
 
     private static final int OK = 200;
@@ -81,7 +80,7 @@ final class RemoteModels implements Judges.Models {
     }
 
     private Optional<byte[]> failed(String sha256, String why) {
-        missing.remove(sha256); // to stand last
+        missing.remove(sha256); // reinsert as the newest
         missing.put(sha256, new Failure(clock.instant(), why));
         if (missing.size() > MAX_MISSING) {
             missing.remove(missing.keySet().iterator().next());
@@ -89,7 +88,7 @@ final class RemoteModels implements Judges.Models {
         return Optional.empty();
     }
 
-    /** What could not be had when it was asked for last, each with the reason. */
+    /** Returns the models whose last fetch failed, with the reasons. */
     synchronized Map<String, String> missing() {
         Map<String, String> reasons = new TreeMap<>();
         missing.forEach((hash, failure) -> reasons.put(hash, failure.why()));

@@ -11,8 +11,8 @@ import org.chancery.ledger.verify.StatementVerifier.Outcome;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * Fetches what a witness that others run states of this log's lawfulness. Nothing of it is believed that is not signed
- * with the key that is trusted for it, over this log's own history, with the list that it was signed with.
+ * Fetches a remote witness's conformance statement for this log. It is accepted only if it is signed with the trusted
+ * key, matches this log's history and comes with its signed findings.
  */
 final class RemoteStatements {
 
@@ -22,14 +22,14 @@ final class RemoteStatements {
         this.origin = origin;
     }
 
-    /** In bytes: the node that reads it serves a quorum, and a list of more findings is looked up at the witness. */
+    /** Limited to protect the node, which serves a quorum. Longer lists must be read at the witness. */
     private static final int MAX_FINDINGS = 4 * 1024 * 1024;
 
     /**
-     * The witness's newest statement; empty if it is the one that is known.
+     * Fetches the witness's latest statement; empty if it is the known one.
      *
-     * @param keys of its judge; more than one while it changes them
-     * @throws Trouble if there is none to be shown
+     * @param keys its conformance keys; several during a rotation
+     * @throws Trouble if it has no acceptable statement
      */
     Optional<Lawfulness> newer(OtherWitness witness, List<VerifierKey> keys, Optional<Lawfulness> known, ShownLog shown)
             throws Trouble {
@@ -61,13 +61,13 @@ final class RemoteStatements {
                 note.note().render()));
     }
 
-    /** Whoever shows an old one could take back what was found since. */
+    /** Detects a replayed statement, which could hide later findings. */
     private static boolean isOlder(LawfulnessNote note, Lawfulness known) {
         long more = note.head().size() - known.head().size();
         return more < 0 || more == 0 && note.at().isBefore(known.at());
     }
 
-    /** Whether it states anything of this log, whoever signed it: many witnesses only cosign. */
+    /** Returns whether the witness serves any statement for this log; many only cosign. */
     boolean anyBy(OtherWitness witness) throws Trouble {
         return get(witness, PublishedFiles.about(origin, "/lawfulness"), StatementVerifier.MAX_BYTES)
                 .isPresent();

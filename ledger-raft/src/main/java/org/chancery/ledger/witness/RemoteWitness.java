@@ -11,7 +11,7 @@ import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.WitnessKey;
 
 /**
- * A witness that others run, over HTTP: C2SP tlog-witness.
+ * A C2SP tlog-witness HTTP client for an external witness.
  *
  * @param prefix its submission prefix
  */
@@ -53,7 +53,7 @@ record RemoteWitness(Web web, URI prefix, WitnessKey key) implements OtherWitnes
     }
 
     /**
-     * A witness's own line in its answer. There may be lines of keys that nobody here knows; they are passed over.
+     * Extracts the witness's signature from its response, ignoring those of other keys.
      *
      * @throws LedgerException.Unavailable if there is none
      */

@@ -11,7 +11,7 @@ import org.chancery.ledger.JudgeSilence;
 import org.chancery.ledger.Judgement;
 import org.chancery.ledger.Lawfulness;
 
-/** What a witness's process tells of a log that it follows: what is new; what stays as it is, is said once. */
+/** Prints a standalone witness's status for one log, only when it changes. */
 final class Sayings {
 
     private final Words words;
@@ -30,7 +30,7 @@ final class Sayings {
         this.err = err;
     }
 
-    /** @return whether the log is cosigned as far as it shows */
+    /** @return whether the log is cosigned up to its served checkpoint */
     boolean look(LogFollower.Look look) {
         String sentence = words.look(look);
         boolean good = look instanceof LogFollower.Look.Cosigned || look instanceof LogFollower.Look.NothingNew;
@@ -58,7 +58,7 @@ final class Sayings {
         compared = sentences;
     }
 
-    /** Says that there are peers of whom nobody knows whether they agree. */
+    /** Reports the peers that could not be compared. */
     void notCompared(List<Comparisons.Standing> standings) {
         List<String> left = standings.stream()
                 .filter(one -> !one.found().isCompared())
@@ -67,7 +67,7 @@ final class Sayings {
         err.println(words.say("peer.left", left.size(), standings.size(), String.join(", ", left)));
     }
 
-    /** @return whether there is no judge, or it has stated all that it could */
+    /** @return true if there is no checker or it has not failed */
     boolean opinion(Following following) {
         if (following.opinion().isEmpty()) {
             return true;

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code data/sealing.policy}: whose certificates seal a case. Written when witnesses of this process first judge, so
- * that all of them must sign; a file that is there is somebody's own. It is read anew each time, so that a change counts
- * at once; one that cannot be read seals nothing.
+ * The certification policy in {@code data/sealing.policy}. If it is missing when the local witnesses start checking, it
+ * is created to require all of them; an existing file is never overwritten. It is reloaded on every use, so changes
+ * apply immediately. An unreadable file certifies nothing.
  */
 final class SealingRule {
 
@@ -33,30 +33,30 @@ final class SealingRule {
     private final String cases;
     private final AtomicReference<Optional<String>> told = new AtomicReference<>(Optional.empty());
 
-    /** @param cases the log whose cases are sealed: the one that the file is about, or a shard of it */
+    /** @param cases the log whose cases are certified: the policy's log or one of its shards */
     private SealingRule(Path file, String origin, String cases) {
         this.cases = cases;
         this.file = file;
         this.origin = origin;
     }
 
-    /** What the file says now; neither, if there is none. */
+    /** The current policy or error; neither if there is no file. */
     private record Read(Optional<SealPolicy> policy, Optional<String> trouble) {}
 
     /**
-     * @param own the keys of those who judge in this process
-     * @param all whether none of them is missing: a first policy is not written without them
+     * @param own the local witnesses' conformance keys
+     * @param all whether all local witnesses are available; otherwise no initial policy is written
      */
     static synchronized SealingRule open(Path file, String origin, List<VerifierKey> own, boolean all) {
         if (!Files.exists(file) && !own.isEmpty() && all) {
             write(file, origin, own);
         }
         SealingRule rule = new SealingRule(file, origin, origin);
-        rule.read(); // what is wrong with it stands in the log from the start
+        rule.read(); // log any error at startup
         return rule;
     }
 
-    /** The same for the cases of a shard's log. */
+    /** Returns the same policy for a shard's cases. */
     SealingRule about(String log) {
         return new SealingRule(file, origin, log);
     }
@@ -102,8 +102,8 @@ final class SealingRule {
     }
 
     /**
-     * @param refused what was signed and does not count
-     * @param reasons why somebody's answer does not count, by the name of their key
+     * @param refused signed certificates that do not count
+     * @param reasons why a witness's response does not count, by key name
      */
     Sealing on(
             String caseName,
@@ -118,7 +118,7 @@ final class SealingRule {
                 .orElseGet(() -> now.trouble().map(Sealing::unusable).orElseGet(Sealing::nobody));
     }
 
-    /** Keys have long names; whoever reads the policy knows their owners by those that it gives them. */
+    /** Maps key names to the shorter local names in the policy. */
     private static Map<String, String> byName(SealPolicy policy, Map<String, String> reasons) {
         Map<String, String> named = new LinkedHashMap<>();
         policy.judges()
@@ -127,7 +127,7 @@ final class SealingRule {
         return named;
     }
 
-    /** What counts, for others: what its signer has taken back since would count for whoever knows no better. */
+    /** Exports the certificates that count. Retracted ones are omitted, since a third party would accept them. */
     Optional<String> file(
             String caseName, long lastLeaf, List<CaseCertificateNote> certificates, List<CaseCertificateNote> refused) {
         return read().policy()

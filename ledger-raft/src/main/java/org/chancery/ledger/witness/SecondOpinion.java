@@ -14,8 +14,8 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 
 /**
- * The second opinion of a witness on a log that it follows from outside: entries by the log's tiles, models by hash
- * beside them, only up to what the witness has cosigned. Judges on a thread of its own, so that cosigning never waits.
+ * Checks a remote log's conformance up to the witness's cosigned head, reading entries from tiles and models by hash.
+ * Runs on its own thread, so that cosigning never waits.
  */
 final class SecondOpinion implements AutoCloseable {
 
@@ -25,7 +25,7 @@ final class SecondOpinion implements AutoCloseable {
     private final Jury jury;
     private final Judging judging;
 
-    /** @param address the log's prefix, beside which its models are */
+    /** @param address the log's URL prefix, which also serves its models */
     SecondOpinion(Witness witness, String origin, Web web, URI address, Judges judges, Clock clock) {
         this.witness = witness;
         this.log = new RemoteLog(web, address);
@@ -34,12 +34,12 @@ final class SecondOpinion implements AutoCloseable {
         this.judging = new Judging(List.of(jury));
     }
 
-    /** Judges up to what was cosigned last, if it has not. Returns at once. */
+    /** Starts checking up to the last cosigned head, without blocking. */
     void catchUp(String origin) {
         cosigned(origin).ifPresent(head -> judging.cosigned(head, log.at(head.size())));
     }
 
-    /** As {@link #catchUp}, and waits until it is stated or cannot be. */
+    /** Like {@link #catchUp}, but waits for the statement or a failure. */
     void catchUpNow(String origin) throws InterruptedException {
         Optional<Head> head = cosigned(origin);
         catchUp(origin);
@@ -71,7 +71,7 @@ final class SecondOpinion implements AutoCloseable {
         return judging.silence(jury.witness());
     }
 
-    /** Why models could not be had, each reason once. */
+    /** Returns the distinct reasons why models could not be fetched. */
     List<String> missing() {
         return List.copyOf(new TreeSet<>(models.missing().values()));
     }

@@ -4,14 +4,14 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.verify.ProofVerifier;
 
 /**
- * What this log has shown to the world, against which the words of others are held.
+ * This log's published state, against which remote statements are validated.
  *
- * @param head cosigned by somebody
- * @param log which has at least that much
+ * @param head a cosigned head
+ * @param log the log, at least that large
  */
 record ShownLog(Head head, LogView log) {
 
-    /** What is said over another history of this log is about something that is not shown here. */
+    /** Checks that the stated head belongs to this log's published history. */
     void requireHistory(Head stated) throws Trouble {
         if (stated.size() > head.size()) {
             throw new Trouble("it covers " + stated.size() + " entries, more than are cosigned here");

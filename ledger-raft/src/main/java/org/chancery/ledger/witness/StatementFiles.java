@@ -15,9 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A witness's last statement about a log, with its list: shown while its judge reads the log anew after a start. What
- * does not carry the witness's own signature, or not its own list, is not shown; it is only a statement, and another is
- * made.
+ * Stores a witness's last statement for a log, with its findings, to serve while the checker catches up after a
+ * restart. A stored statement with an invalid signature or list is ignored, since a new one will be issued.
  */
 final class StatementFiles {
 
@@ -27,14 +26,14 @@ final class StatementFiles {
     private final Path list;
     private final Disk disk;
 
-    /** @param folder of the log in the witness's own */
+    /** @param folder the witness's directory for this log */
     StatementFiles(Path folder, Disk disk) {
         this.statement = folder.resolve("lawfulness");
         this.list = folder.resolve("lawfulness.findings");
         this.disk = disk;
     }
 
-    /** What was kept last; empty if there is none that holds. */
+    /** Loads the stored statement; empty if it is missing or invalid. */
     Optional<Lawfulness> newest(String origin, VerifierKey key) {
         if (!Files.exists(statement) || !Files.exists(list)) {
             return Optional.empty();
@@ -59,7 +58,7 @@ final class StatementFiles {
         return Optional.empty();
     }
 
-    /** The list first: of a statement without its list nobody is shown anything. */
+    /** Writes the findings first, since a statement is unusable without them. */
     void keep(Lawfulness said) throws IOException {
         disk.createFolders(statement.getParent());
         disk.publish(list, List.of(said.findingsText().getBytes(StandardCharsets.UTF_8)));

@@ -2,19 +2,19 @@ package org.chancery.ledger.witness;
 
 import org.chancery.ledger.verify.CaseCertificateNote;
 
-/** Why what another witness says cannot be shown or counted: one sentence in English. */
+/** A remote witness's response cannot be used. The message is one English sentence. */
 class Trouble extends Exception {
 
     private static final long serialVersionUID = 1;
 
-    /** In characters: others choose the names that it quotes. */
+    /** In characters; bounded because messages quote untrusted names. */
     private static final int LONGEST = 500;
 
     Trouble(String why) {
         super(why.length() > LONGEST ? why.substring(0, LONGEST) + "…" : why);
     }
 
-    /** It does not answer, whatever it is asked. */
+    /** The witness does not respond at all. */
     static final class Unreachable extends Trouble {
 
         private static final long serialVersionUID = 1;
@@ -24,7 +24,7 @@ class Trouble extends Exception {
         }
     }
 
-    /** It has signed this of a case, and it does not count: then nothing that it signed before does. */
+    /** A validly signed certificate was rejected, which also retracts the witness's earlier ones for the case. */
     static final class Refused extends Trouble {
 
         private static final long serialVersionUID = 1;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** HTTP to others' servers, which may be slow, endless or gone: every answer has a longest time and size. */
+/** An HTTP client for untrusted servers, with a time and size limit on every response. */
 final class Web {
 
     private static final Duration CONNECT = Duration.ofSeconds(5);
@@ -26,10 +26,10 @@ final class Web {
             .followRedirects(HttpClient.Redirect.NEVER)
             .build();
 
-    /** @param body cut off nowhere: an answer that is too long is an error */
+    /** @param body the complete body; an oversized response is an error */
     record Reply(int status, byte[] body) {}
 
-    /** It answered, but not with what can be used; something else that it is asked for may be answered well. */
+    /** The server sent an unusable response; other requests to it may still succeed. */
     static final class BadAnswer extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -43,10 +43,10 @@ final class Web {
     }
 
     /**
-     * What is there; empty if nothing is.
+     * Fetches a resource; empty if it is not found.
      *
-     * @throws BadAnswer if it is answered otherwise, or with too much, or too slowly
-     * @throws IOException too if it answers that it is asked too often
+     * @throws BadAnswer for another status, or an oversized or slow response
+     * @throws IOException also if rate-limited
      */
     Optional<byte[]> find(String address, int maxBytes) throws IOException {
         Reply reply = get(URI.create(address), maxBytes);
@@ -77,7 +77,7 @@ final class Web {
         }
     }
 
-    /** The client's own time-out ends with the headers; a body may still drip for ever. */
+    /** Reads the body with its own deadline, since the JDK client's timeout covers only the headers. */
     private static byte[] body(HttpResponse<InputStream> response, int maxBytes) throws IOException {
         long begun = System.nanoTime();
         try (InputStream in = response.body()) {
@@ -111,7 +111,7 @@ final class Web {
         try {
             in.close();
         } catch (IOException e) {
-            // it is given up anyway
+            // the response is being abandoned anyway
         }
     }
 }

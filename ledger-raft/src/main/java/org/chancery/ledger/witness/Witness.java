@@ -29,16 +29,16 @@ import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessKey;
 
 /**
- * A witness: cosigns checkpoints of the logs it follows, never two that contradict each other (C2SP tlog-witness).
+ * A witness: cosigns checkpoints of the logs it follows, but never two inconsistent ones (C2SP tlog-witness).
  *
- * <p><b>Durability.</b> What {@link #add} signs is on the disk before it returns. After a crash at any moment the witness
- * knows at least everything that anybody got from it.
+ * <p><b>Durability.</b> {@link #add} persists a cosignature before returning it, so after a crash the witness knows
+ * every cosignature it has issued.
  *
- * <p><b>Threading.</b> All methods may be called from any thread.
+ * <p><b>Threading.</b> All methods are thread-safe.
  */
 public final class Witness implements AutoCloseable {
 
-    /** Role of the key that signs statements of what is lawful, and end of its name. */
+    /** Role and name suffix of the key that signs conformance statements. */
     static final String LAWFULNESS = "lawfulness";
 
     private final Path folder;
@@ -70,13 +70,13 @@ public final class Witness implements AutoCloseable {
     }
 
     /**
-     * Opens a witness; its folder and keys are made the first time.
+     * Opens a witness, creating its directory and keys on first use.
      *
-     * @param folder its own, see this package's description
-     * @param name its name, which all its cosignatures carry, e.g. {@code court.example/witness}
-     * @param logs the keys of the logs that it follows, each named as its log's origin; a log may have several
-     * @throws LedgerException.Unavailable if the folder cannot be used, or somebody else uses it
-     * @throws LedgerException.DamagedStore if it cannot tell what it cosigned last
+     * @param folder its directory; see the package documentation
+     * @param name the name in its cosignatures, e.g. {@code court.example/witness}
+     * @param logs the keys of the logs to follow, each named after its log's origin; a log may have several
+     * @throws LedgerException.Unavailable if the directory is unusable or already in use
+     * @throws LedgerException.DamagedStore if its last cosigned checkpoint cannot be determined
      */
     public static Witness open(Path folder, String name, Collection<VerifierKey> logs, Clock clock) {
         return open(folder, name, logs, clock, new FileDisk(folder));
@@ -120,13 +120,13 @@ public final class Witness implements AutoCloseable {
         return new Witness(folder, disk, clock, signer, opinion, witnessed, lock);
     }
 
-    /** From now on it cosigns what one of these keys signed for their log, and nothing that another one did. */
+    /** Replaces the keys trusted for their log. */
     void follow(List<VerifierKey> log) {
         Optional.ofNullable(logs.get(log.getFirst().name())).ifPresent(followed -> followed.signedWith(log));
     }
 
     /**
-     * Follows one more log, under these keys.
+     * Starts following another log with these keys.
      *
      * @throws LedgerException as {@link #open}
      */
@@ -142,16 +142,16 @@ public final class Witness implements AutoCloseable {
         }
     }
 
-    /** The public key that its cosignatures are checked with. */
+    /** Returns the public key for its cosignatures. */
     public WitnessKey key() {
         return signer.publicKey();
     }
 
     /**
-     * Answers a request for a cosignature.
+     * Handles a request for a cosignature.
      *
      * @param request body of {@code POST add-checkpoint}
-     * @throws LedgerException.Unavailable if it cannot write to its folder; then it signed nothing
+     * @throws LedgerException.Unavailable if its directory is not writable; nothing was signed
      */
     public Answer add(byte[] request) {
         try {
@@ -166,13 +166,13 @@ public final class Witness implements AutoCloseable {
         return log == null ? new Answer.Refused(Answer.Reason.UNKNOWN_LOG) : log.add(request);
     }
 
-    /** What stands against a checkpoint of this log before any proof is looked at. */
+    /** Checks a checkpoint's origin and signature, and returns the rejection reason, if any. */
     Optional<Answer.Reason> objection(String origin, SignedNote note) {
         WitnessedLog log = logs.get(origin);
         return log == null ? Optional.of(Answer.Reason.UNKNOWN_LOG) : log.objection(note);
     }
 
-    /** Keeps a checkpoint that the log signed but could not join to the last one it cosigned. */
+    /** Stores a signed checkpoint that the log could not prove consistent with the last cosigned one. */
     void keepInconsistent(String origin, SignedNote note) {
         Optional.ofNullable(logs.get(origin)).ifPresent(log -> log.keepInconsistent(note));
     }
@@ -190,7 +190,7 @@ public final class Witness implements AutoCloseable {
                 .flatMap(WitnessedLog::newest);
     }
 
-    /** The public key that its statements of what is lawful are checked with; it signs nothing else. */
+    /** Returns the public key for its conformance statements and case certificates. */
     public VerifierKey lawfulnessKey() {
         return verifierKey(opinion);
     }
@@ -200,9 +200,9 @@ public final class Witness implements AutoCloseable {
     }
 
     /**
-     * Its second opinion on this log: goes on where the state of its judge was kept last, else at the first entry.
+     * Creates the attestor for a log. It resumes from the saved checker state, or else starts at the first entry.
      *
-     * @param judges gives a new judge for each time that the entries are read from the first one on
+     * @param judges creates a checker for each full replay
      */
     public Jury jury(String origin, Supplier<Judge> judges) {
         Jury jury = new Jury(
@@ -227,10 +227,10 @@ public final class Witness implements AutoCloseable {
     }
 
     /**
-     * Its certificate of a case.
+     * Finds its certificate for a case.
      *
      * @param log lower-case hex SHA-256 of the log's origin
-     * @param caseHash that of the case's pseudonym
+     * @param caseHash the same hash of the case's pseudonym
      */
     Optional<CaseCertificateNote> certificateByHash(String log, String caseHash) {
         return logs.keySet().stream()
@@ -244,7 +244,7 @@ public final class Witness implements AutoCloseable {
         return folder.resolve("logs").resolve(originHash(origin));
     }
 
-    /** Its newest statement of what is lawful in the log of this origin; empty if it has made none. */
+    /** Returns its latest conformance statement for the log, if any. */
     Optional<Lawfulness> lawfulness(String origin) {
         Jury jury = juries.get(origin);
         return jury == null ? files(origin).newest(origin, lawfulnessKey()) : jury.newest();
@@ -258,7 +258,7 @@ public final class Witness implements AutoCloseable {
                 .flatMap(this::lawfulness);
     }
 
-    /** How often it caught this log signing two roots for one size. */
+    /** Returns how often it saw this log sign two roots for one size. */
     int splitViews(String origin) {
         return Optional.ofNullable(logs.get(origin))
                 .map(log -> log.splitViews().size())
@@ -269,12 +269,12 @@ public final class Witness implements AutoCloseable {
         return logs.values();
     }
 
-    /** How the comparisons with its peers stand. */
+    /** Returns the peer comparison status of the main log. */
     Comparisons comparisons() {
         return comparisons;
     }
 
-    /** The same about a shard. */
+    /** Returns the peer comparison status of a shard. */
     Comparisons comparisons(String shard) {
         return ofShards.computeIfAbsent(shard, first -> new Comparisons());
     }
@@ -288,7 +288,7 @@ public final class Witness implements AutoCloseable {
         return new Hash(Rfc6962.sha256(origin.getBytes(StandardCharsets.UTF_8))).hex();
     }
 
-    /** Lets go of the folder. */
+    /** Releases the directory lock. */
     @Override
     public void close() {
         try {

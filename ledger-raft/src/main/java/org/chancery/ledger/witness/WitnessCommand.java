@@ -26,10 +26,11 @@ import org.chancery.ledger.verify.Siblings;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * {@code witness --org NAME (--log URL | --listen PORT) …}: a witness in a process of its own, which whoever does not
- * want to trust the log's operator runs on a machine of theirs. Ends with 0; with 1 if {@code --once} could not cosign, found
- * another history with a peer or, with a judge, could not state what is lawful; with 2 if it could not start; with 3 if
- * {@code --once} did all that, but a peer could not be compared.
+ * {@code witness --org NAME (--log URL | --listen PORT) …}: a standalone witness, for parties that do not want to rely
+ * on the log's operator.
+ *
+ * <p>Exit codes: 0 success; 1 {@code --once} could not cosign, found a fork with a peer or could not issue a
+ * conformance statement; 2 could not start; 3 {@code --once} succeeded, but a peer could not be compared.
  */
 public final class WitnessCommand {
 
@@ -45,7 +46,7 @@ public final class WitnessCommand {
     private final Optional<Judges> judges;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    /** @param judges for a second opinion on the log that is followed; without them it only cosigns */
+    /** @param judges creates conformance checkers; without it the witness only cosigns */
     WitnessCommand(Locale locale, PrintStream out, PrintStream err, Optional<Judges> judges) {
         this.words = new Words(locale);
         this.out = out;
@@ -53,18 +54,18 @@ public final class WitnessCommand {
         this.judges = judges;
     }
 
-    /** Cosigns only. */
+    /** Runs a witness that only cosigns. */
     public static void main(String[] arguments) {
         System.exit(start(List.of(arguments), Optional.empty()));
     }
 
     /**
-     * Runs as the process that it is in was told to.
+     * Runs the command with the process's standard streams.
      *
      * @return the exit code
      */
     public static int start(List<String> arguments, Optional<Judges> judges) {
-        // The server of the JDK waits for ever for who begins a request and does not end it.
+        // By default the JDK server waits forever for an incomplete request.
         System.setProperty("sun.net.httpserver.maxReqTime", "30");
         System.setProperty("sun.net.httpserver.maxRspTime", "30");
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
@@ -74,12 +75,12 @@ public final class WitnessCommand {
         return command.run(Path.of(""), arguments);
     }
 
-    /** Lets {@link #run} come to its end. */
+    /** Makes {@link #run} return. */
     void stop() {
         stopped.countDown();
     }
 
-    /** @param folder what relative names are relative to */
+    /** @param folder the base for relative paths */
     int run(Path folder, List<String> arguments) {
         try {
             WitnessOptions options = WitnessOptions.of(arguments);
@@ -160,7 +161,7 @@ public final class WitnessCommand {
         return ENDED;
     }
 
-    /** @return the exit code, if this is the only look */
+    /** @return the exit code for {@code --once} */
     private static int look(Witness witness, Following following, Sayings sayings, boolean once)
             throws InterruptedException {
         boolean good = sayings.look(following.look());
@@ -175,7 +176,7 @@ public final class WitnessCommand {
         return sayings.opinion(following) && good ? compared(peers, sayings) : NOT_COSIGNED;
     }
 
-    /** A shard that is followed is signed with its main ledger's keys. */
+    /** Adds the keys of the followed shards, which use their main ledger's keys. */
     private static List<VerifierKey> withShards(List<VerifierKey> given, List<URI> logs) {
         Set<VerifierKey> all = new LinkedHashSet<>(given);
         logs.stream()
@@ -185,7 +186,7 @@ public final class WitnessCommand {
         return List.copyOf(all);
     }
 
-    /** A peer that cannot be compared may hold another history: that is no agreement. */
+    /** A peer that cannot be compared may hold another history, so it does not count as agreeing. */
     private static int compared(List<Comparisons.Standing> peers, Sayings sayings) {
         if (peers.stream().anyMatch(one -> one.found() instanceof PeerComparison.Found.Contradiction)) {
             return NOT_COSIGNED;
@@ -197,7 +198,7 @@ public final class WitnessCommand {
         return NOT_COMPARED;
     }
 
-    /** @return whether it is time to end */
+    /** @return whether to stop */
     private boolean pause(long millis) {
         try {
             return stopped.await(millis, TimeUnit.MILLISECONDS);

@@ -15,13 +15,10 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.WitnessKey;
 
-/**
- * What a witness keeps of one log. Each file is there whole or not at all, and on the disk before the method that writes
- * it returns.
- */
+/** Stores a witness's last cosigned checkpoint and fork evidence for one log. All writes are atomic and durable. */
 final class WitnessFiles {
 
-    /** More proofs of the same lie are not needed, and a liar could fill the disk with them. */
+    /** More evidence adds nothing, and a malicious log could fill the disk with it. */
     static final int MAX_KEPT = 100;
 
     private static final String CHECKPOINT = "checkpoint";
@@ -31,17 +28,17 @@ final class WitnessFiles {
     private final Path folder;
     private final Disk disk;
 
-    /** @param folder the log's own */
+    /** @param folder the witness's directory for this log */
     WitnessFiles(Path folder, Disk disk) {
         this.folder = folder;
         this.disk = disk;
     }
 
-    /** How two checkpoints that a log signed can contradict each other. */
+    /** The ways in which two signed checkpoints can conflict. */
     enum Contradiction {
-        /** One size, two roots: by itself proof of a lie. */
+        /** One size with two roots, which by itself proves a fork. */
         SPLIT_VIEW("split-view"),
-        /** The log's own tiles do not lead from the one to the other. */
+        /** The log's own tiles do not prove them consistent. */
         INCONSISTENT("inconsistent");
 
         private final String folder;
@@ -55,10 +52,10 @@ final class WitnessFiles {
     record Kept(SignedNote note, Head head) {}
 
     /**
-     * The last checkpoint that was cosigned; empty if none ever was.
+     * Loads the last cosigned checkpoint, if any.
      *
-     * @throws LedgerException.DamagedStore if it does not carry this witness's cosignature: going on as if nothing had
-     *     been signed would forget what was
+     * @throws LedgerException.DamagedStore if it lacks this witness's cosignature; continuing would lose track of what
+     *     was signed
      */
     Optional<Kept> newest(WitnessKey own) throws IOException {
         Path file = folder.resolve(CHECKPOINT);
@@ -90,7 +87,7 @@ final class WitnessFiles {
         publish(folder.resolve(CHECKPOINT), cosigned);
     }
 
-    /** Keeps two checkpoints that contradict each other; keeping the same ones again changes nothing. */
+    /** Stores two conflicting checkpoints. Idempotent. */
     void keep(Contradiction kind, SignedNote cosigned, SignedNote other) throws IOException {
         Path pair = folder.resolve(kind.folder).resolve(name(other));
         if (Files.exists(pair.resolve(OTHER)) || kept(kind).size() >= MAX_KEPT) {
@@ -101,7 +98,7 @@ final class WitnessFiles {
         publish(pair.resolve(OTHER), other);
     }
 
-    /** The folders of complete pairs, each with the files {@code cosigned} and {@code other}. */
+    /** Lists the directories of complete pairs, each with the files {@code cosigned} and {@code other}. */
     List<Path> kept(Contradiction kind) throws IOException {
         Path pairs = folder.resolve(kind.folder);
         if (!Files.isDirectory(pairs)) {

@@ -3,15 +3,15 @@ package org.chancery.ledger.witness;
 import java.util.Optional;
 import org.chancery.ledger.verify.WitnessKey;
 
-/** A witness as a log reaches it: in the same process or over HTTP. */
+/** A log's client for a local or remote witness. */
 interface WitnessLink {
 
     WitnessKey key();
 
     /**
-     * Asks for a cosignature.
+     * Requests a cosignature.
      *
-     * @throws org.chancery.ledger.LedgerException.Unavailable if it cannot be reached or cannot answer
+     * @throws org.chancery.ledger.LedgerException.Unavailable if the witness is unreachable or fails
      */
     Answer ask(AddCheckpoint request);
 

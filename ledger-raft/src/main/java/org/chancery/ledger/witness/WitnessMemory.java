@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.chancery.ledger.JudgeMemory;
 import org.chancery.ledger.LedgerException;
 
-/** A judge's memory: its records on the witness's disk, entries as the log shows them. */
+/** Stores checker state on the witness's disk, and reads entries from the log. */
 final class WitnessMemory implements JudgeMemory, Closeable {
 
     private final JudgeFolder folder;
@@ -19,7 +19,7 @@ final class WitnessMemory implements JudgeMemory, Closeable {
         this.records = records;
     }
 
-    /** From now on entries are read here. */
+    /** Sets the log view from which entries are read. */
     void reading(LogView view) {
         log = Optional.of(view);
     }
@@ -45,7 +45,7 @@ final class WitnessMemory implements JudgeMemory, Closeable {
         }
     }
 
-    /** Makes durable what was put by; in a new file, if the present one is mostly of no use. */
+    /** Syncs the stored state, compacting it first if most of the file is obsolete. */
     RecordFile.Extent sync() throws IOException {
         if (records.isWasteful()) {
             RecordFile fresh = folder.fresh();

@@ -25,7 +25,7 @@ record WitnessOptions(
 
     private static final int MAX_PORT = 65_535;
 
-    /** The command line cannot be followed; says why, by a key of the message bundle. */
+    /** The command line is invalid. The reason is a message bundle key. */
     static final class Refused extends Exception {
         private final String key;
         private final transient Object[] values;
@@ -40,7 +40,7 @@ record WitnessOptions(
             return words.say(key, values);
         }
 
-        /** Whether the usage should follow. */
+        /** Returns whether to print the usage text as well. */
         boolean aboutOptions() {
             return key.equals("error.option") || key.equals("error.nothing");
         }
@@ -107,7 +107,7 @@ record WitnessOptions(
         }
     }
 
-    /** One main log, and each of its shards once. */
+    /** Adds a log; allows one main log and each shard once. */
     private static void follow(Draft draft, URI log) {
         if (draft.logs.stream().map(Following::shard).anyMatch(Following.shard(log)::equals)) {
             throw new IllegalArgumentException(log.toString());
@@ -123,7 +123,7 @@ record WitnessOptions(
         return uri;
     }
 
-    /** On loopback only, unless a host is named. */
+    /** Parses a listen address, defaulting to loopback. */
     private static InetSocketAddress address(String value) {
         int colon = value.lastIndexOf(':');
         int port = Integer.parseInt(value.substring(colon + 1));

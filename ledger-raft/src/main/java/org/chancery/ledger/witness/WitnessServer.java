@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A witness over HTTP, C2SP tlog-witness: {@code POST /add-checkpoint}; {@code GET} what {@link PublishedFiles} has, {@code
- * /witness.vkey}, {@code /lawfulness.vkey} and {@code /status}. It has no TLS of its own: put a server that has in front.
+ * Serves a witness over HTTP (C2SP tlog-witness): {@code POST /add-checkpoint}, and {@code GET} for
+ * {@link PublishedFiles}, {@code /witness.vkey}, {@code /lawfulness.vkey} and {@code /status}. It has no TLS; use a
+ * reverse proxy.
  */
 final class WitnessServer implements AutoCloseable {
 
@@ -30,10 +31,10 @@ final class WitnessServer implements AutoCloseable {
     private final Witness witness;
     private final HttpServer server;
 
-    /** A certificate is looked up on the disk for each question; a node asks for 200 in 15 s. */
+    /** Limits certificate requests, each of which reads the disk. A node makes up to 200 in 15 s. */
     private final Quota certificates = new Quota(400, 50, System::nanoTime);
 
-    /** Whoever has many addresses. */
+    /** Limits clients that use many addresses. */
     private final Quota certificatesForAll = new Quota(2_000, 400, System::nanoTime);
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
@@ -66,7 +67,7 @@ final class WitnessServer implements AutoCloseable {
             exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
             exchange.sendResponseHeaders(reply.status(), body.length);
             exchange.getResponseBody().write(body);
-            exchange.getResponseBody().flush(); // closing waits for the rest of a request, which may be too long
+            exchange.getResponseBody().flush(); // flush first: closing waits for the rest of a possibly oversized request
         }
     }
 
@@ -102,12 +103,12 @@ final class WitnessServer implements AutoCloseable {
             case Answer.Conflict(long size) -> new Reply(409, SIZE, size + "\n");
             case Answer.Refused(Answer.Reason reason)
             when reason == Answer.Reason.SPLIT_VIEW ->
-                new Reply(reason.status(), SIZE, oldSize(request) + "\n"); // which was cosigned, with another root
+                new Reply(reason.status(), SIZE, oldSize(request) + "\n"); // this size was cosigned with another root
             case Answer.Refused(Answer.Reason reason) -> text(reason.status(), reason.text() + "\n");
         };
     }
 
-    /** Of a request that could be read. */
+    /** Extracts the old size from a well-formed request. */
     private static String oldSize(byte[] request) {
         String text = new String(request, StandardCharsets.UTF_8);
         return text.substring(text.indexOf(' ') + 1, text.indexOf('\n'));
@@ -122,7 +123,9 @@ final class WitnessServer implements AutoCloseable {
         };
     }
 
-    /** For people and for scripts that look for {@code split-view}, {@code contradicted} and {@code not-compared}. */
+    /**
+     * Renders the status, which scripts search for {@code split-view}, {@code contradicted} and {@code not-compared}.
+     */
     private String status() {
         StringBuilder text = new StringBuilder("witness " + witness.key().text() + "\n");
         for (WitnessedLog log : witness.logs()) {
@@ -160,7 +163,7 @@ final class WitnessServer implements AutoCloseable {
                 .orElseGet(() -> agreement(peer) + last);
     }
 
-    /** Two that were held against each other agree as far as the smaller one goes, and no further. */
+    /** Reports agreement only up to the smaller of the two sizes. */
     private static String agreement(Comparisons.Standing peer) {
         return peer.found() instanceof PeerComparison.Found.Same(URI address, long size)
                 ? "compared " + address + " entries " + size

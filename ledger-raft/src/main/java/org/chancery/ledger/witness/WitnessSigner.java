@@ -6,7 +6,7 @@ import org.chancery.ledger.log.SigningKey;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.WitnessKey;
 
-/** The key of a witness, with its clock. It signs nothing but cosignatures. Safe for use by several threads. */
+/** Creates a witness's timestamped cosignatures. Its key signs nothing else. Thread-safe. */
 final class WitnessSigner {
 
     private static final String ROLE = "witness";
@@ -21,7 +21,7 @@ final class WitnessSigner {
         this.clock = clock;
     }
 
-    /** The key in this file; made there if the file does not exist. */
+    /** Loads the key from the file, creating it if missing. */
     static WitnessSigner open(Path file, String name, Clock clock) {
         return new WitnessSigner(SigningKey.open(file, ROLE, name), clock);
     }
@@ -30,7 +30,7 @@ final class WitnessSigner {
         return publicKey;
     }
 
-    /** The line for this checkpoint, stamped with the present second. */
+    /** Cosigns a checkpoint with the current time in seconds. */
     SignedNote.Signature cosign(SignedNote checkpoint) {
         long seconds = clock.instant().getEpochSecond();
         if (seconds <= 0) {

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One log as a witness follows it. Comparing with the last checkpoint and replacing it are one step: otherwise two
- * requests at a time could roll it back.
+ * A witness's state for one log. Checking against the last checkpoint and replacing it is atomic; otherwise concurrent
+ * requests could roll it back.
  */
 final class WitnessedLog {
 
@@ -26,7 +26,7 @@ final class WitnessedLog {
     private final WitnessFiles files;
     private volatile Optional<WitnessFiles.Kept> newest;
 
-    /** @param keys those that the witness trusts for this log, all named as its origin */
+    /** @param keys the keys trusted for this log, all named after its origin */
     WitnessedLog(String origin, List<VerifierKey> keys, WitnessSigner signer, WitnessFiles files) throws IOException {
         this.origin = origin;
         this.keys = List.copyOf(keys);
@@ -48,17 +48,17 @@ final class WitnessedLog {
         return newest.map(WitnessFiles.Kept::note);
     }
 
-    /** Size and root of that; of nothing if there is none. */
+    /** Returns the last cosigned head, or the empty head if there is none. */
     Head head() {
         return newest.map(WitnessFiles.Kept::head).orElse(CheckpointRules.NOTHING);
     }
 
-    /** Whether no key that is trusted for this log signed the note. */
+    /** Returns a rejection reason unless a trusted log key signed the note. */
     Optional<Answer.Reason> objection(SignedNote note) {
         return CheckpointRules.signed(note, keys);
     }
 
-    /** Folders with two checkpoints each that the log signed for one size with different roots. */
+    /** Lists the directories of checkpoint pairs with the same size and different roots. */
     List<Path> splitViews() {
         return folders(WitnessFiles.Contradiction.SPLIT_VIEW);
     }
@@ -71,7 +71,7 @@ final class WitnessedLog {
         }
     }
 
-    /** Folders with two checkpoints each that the log could not join by a proof of its own. */
+    /** Lists the directories of checkpoint pairs that the log could not prove consistent. */
     List<Path> inconsistencies() {
         return folders(WitnessFiles.Contradiction.INCONSISTENT);
     }
@@ -87,7 +87,7 @@ final class WitnessedLog {
         }
     }
 
-    /** @throws LedgerException.Unavailable if the disk does not keep it; then nothing was signed */
+    /** @throws LedgerException.Unavailable if the checkpoint cannot be persisted; nothing was signed */
     synchronized Answer add(AddCheckpoint request) {
         Optional<Answer.Reason> unsigned = objection(request.note());
         if (unsigned.isPresent()) {
@@ -103,7 +103,7 @@ final class WitnessedLog {
         }
     }
 
-    /** Whatever the request says about sizes: the log's own signature under a second root is the proof. */
+    /** Stores evidence regardless of the request's old size: the log's signature on a second root is the proof. */
     private void keepIfSplit(AddCheckpoint request) throws IOException {
         if (newest.isPresent() && CheckpointRules.isSplit(request.head(), head())) {
             LOG.error(
@@ -125,7 +125,7 @@ final class WitnessedLog {
         return new Answer.Cosigned(line);
     }
 
-    /** Without the lines that nobody here has verified. */
+    /** Drops the signatures that this witness has not verified. */
     private SignedNote logOnly(SignedNote note) {
         return new SignedNote(
                 note.text(),

@@ -4,7 +4,7 @@ import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
 
-/** What the witness says, in its operator's language: Chinese, or else English. */
+/** The witness's console messages, in Chinese or otherwise English. */
 final class Words {
 
     private final ResourceBundle bundle;
@@ -16,7 +16,7 @@ final class Words {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
-    /** A sentence with its values; what came from outside moves no cursor and forges no line. */
+    /** Formats a message, replacing control characters so that untrusted values cannot forge output. */
     String say(String key, Object... values) {
         Object[] plain = new Object[values.length];
         for (int i = 0; i < values.length; i++) {
@@ -36,7 +36,7 @@ final class Words {
         };
     }
 
-    /** What a comparison led to; if to none, since when there is none. */
+    /** Describes the last comparison and, if it failed, since when it has been failing. */
     String standing(Comparisons.Standing standing) {
         String found = found(standing.found());
         return standing.failing()

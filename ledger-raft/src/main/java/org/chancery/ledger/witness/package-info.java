@@ -1,23 +1,22 @@
 /**
- * Witnesses: they follow logs from outside and cosign what is consistent with all they signed before (C2SP
+ * Witnesses follow logs independently and cosign checkpoints that are consistent with all they signed before (C2SP
  * tlog-witness, tlog-cosignature).
  *
- * <p>A {@link org.chancery.ledger.witness.Witness} keeps, of each log, the last checkpoint it cosigned, in a folder of
- * its own:
+ * <p>A {@link org.chancery.ledger.witness.Witness} stores each log's last cosigned checkpoint in its own directory:
  *
  * <pre>
- * keys/witness.p12, .password           its key, readable by the owner alone
- * witness.vkey                          the public half, to be handed out
- * keys/lawfulness.p12, lawfulness.vkey  the same for its statements of lawfulness
- * logs/SHA-256 of the origin/checkpoint the last checkpoint it cosigned, with the cosignature
+ * keys/witness.p12, .password           its key, owner-only
+ * witness.vkey                          the public key, for distribution
+ * keys/lawfulness.p12, lawfulness.vkey  the same for its conformance statements
+ * logs/SHA-256 of the origin/checkpoint the last cosigned checkpoint, with the cosignature
  * logs/…/split-view/SIZE-ROOT/          two checkpoints that the log signed for one size with different roots
- * logs/…/inconsistent/SIZE-ROOT/        two checkpoints that the log's own tiles do not join
- * logs/…/lawfulness, .findings          its last statement of lawfulness, with its list
- * logs/…/certificates/                  its certificates of cases that have ended
- * logs/…/judge/memory, records-N        the state of its judge, signed; without it all entries are read anew
+ * logs/…/inconsistent/SIZE-ROOT/        two checkpoints that the log's own tiles do not prove consistent
+ * logs/…/lawfulness, .findings          its last conformance statement and findings
+ * logs/…/certificates/                  its certificates of ended cases
+ * logs/…/judge/memory, records-N        the signed checker state; without it the log is replayed
  * </pre>
  *
- * <p>The folder is the witness: put back from an older copy, it could cosign what contradicts the newer one. Never
- * restore it; begin a new witness with a new key instead.
+ * <p>Never restore this directory from an older copy: the witness could then cosign a conflicting history. Create a new
+ * witness with a new key instead.
  */
 package org.chancery.ledger.witness;

@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 
-/** A store to be spoiled, as like its original as cheap. */
+/** Makes cheap copies of a store for tests to corrupt. */
 final class CrashCopy {
 
     private CrashCopy() {}
 
-    /** Sealed files are never written to again, so links do for them. */
+    /** Copies the store. Finalised files are immutable, so they are hard-linked. */
     static Path of(Path filledStore, Path copy) throws IOException {
         Files.walkFileTree(filledStore, new SimpleFileVisitor<>() {
             @Override

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import org.chancery.ledger.Leaf;
 
-/** What a {@link CrashTable} applies, by its number in the Raft log: every seventh entry makes no leaf. */
+/** The entries that a {@link CrashTable} applies, by Raft log index. Every seventh creates no leaf. */
 final class CrashEntries {
 
     private CrashEntries() {}
@@ -43,7 +43,7 @@ final class CrashEntries {
         return new byte[(int) (entry % 90)];
     }
 
-    /** All that a leaf says, to be compared. */
+    /** Formats all fields of the leaves for comparison. */
     static String written(List<Leaf> leaves) {
         StringBuilder text = new StringBuilder();
         for (Leaf leaf : leaves) {

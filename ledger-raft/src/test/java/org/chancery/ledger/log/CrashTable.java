@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
 
-/** Fills a store with entries below {@code filled}, then fails in each way while applying {@code more}. */
+/** Fills a store with entries below {@code filled}, then injects each fault while applying {@code more}. */
 final class CrashTable {
 
     private static final List<FaultyDisk.Fault> FAULTS = List.of(
@@ -33,10 +33,10 @@ final class CrashTable {
 
     private static final StoreState.Sealing EACH_TILE = new StoreState.Sealing(1, Long.MAX_VALUE);
 
-    /** Of the cases that are not all tried, one in so many. */
+    /** Unless the run is exhaustive, one case in this many is tested. */
     private static final int SAMPLE = 20;
 
-    /** Something that was done to a store. */
+    /** Damage applied to a store's files. */
     @FunctionalInterface
     interface Spoiling {
         void spoil(Path store) throws IOException;
@@ -69,36 +69,36 @@ final class CrashTable {
         this.everyCase = everyCase;
     }
 
-    /** Otherwise each tile is sealed as soon as it is full. */
+    /** Overrides the default policy, which finalises each tile as soon as it is full. */
     CrashTable sealing(StoreState.Sealing other) {
         sealing = other;
         return this;
     }
 
-    /** Done to the filled store while no process has it open. */
+    /** Sets the corruption applied to the filled store while it is closed. */
     CrashTable spoiled(Spoiling by) {
         spoiling = by;
         return this;
     }
 
-    /** Begins with this store instead of filling one. */
+    /** Starts from this store instead of filling a new one. */
     CrashTable from(Path store) {
         filledStore = store;
         return this;
     }
 
-    /** Of a table that is too long for all cases: every one of these steps. */
+    /** Selects steps that are always tested, even when the others are only sampled. */
     CrashTable surely(Predicate<String> steps) {
         surely = steps;
         return this;
     }
 
-    /** The steps at which it failed. */
+    /** Returns the steps at which a fault was injected. */
     Set<String> failed() {
         return failed;
     }
 
-    /** The store as no failure left it. */
+    /** Returns the store produced by the run without faults. */
     Path whole() {
         return whole;
     }
@@ -125,7 +125,7 @@ final class CrashTable {
         assertThat(cases).isGreaterThan(20);
     }
 
-    /** With and without a loss of power, or neither. */
+    /** Selects the variants to test for a step: with power loss, without, both or neither. */
     private List<Boolean> chosen(String step) {
         return Stream.of(false, true)
                 .filter(powerLost -> everyCase || surely.test(step) || random.nextInt(SAMPLE) == 0)
@@ -210,7 +210,7 @@ final class CrashTable {
         cases++;
     }
 
-    /** The next process goes on and dies too, this time with the power; answers with what it had synced. */
+    /** Resumes in a second process that crashes with power loss. Returns the last entry it synced. */
     private long failAgain(Path copy, FaultyDisk found) throws IOException {
         FaultyDisk disk = found.restarted(1 + random.nextInt(30), FAULTS.get(random.nextInt(FAULTS.size())));
         Work second = new Work(filled);
@@ -242,7 +242,7 @@ final class CrashTable {
         }
     }
 
-    /** Opens the store and applies what it has not got, with one sync in the middle. */
+    /** Opens the store and applies the missing entries, with one sync halfway. */
     private final class Work {
         private final long from;
         private long tried;

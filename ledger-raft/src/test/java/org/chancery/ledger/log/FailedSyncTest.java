@@ -16,12 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * After a failed sync the system holds what it could not write for written. The store refuses everything until it is
- * opened again, and what a sync after that answers for outlasts a loss of power, what was there before included.
+ * Tests a failed fsync, after which the OS treats the unwritten pages as clean. The store must reject all calls until
+ * it is reopened. A later sync must make all data durable, including data written before the failure.
  */
 class FailedSyncTest {
 
-    /** What is lost with the power is chance. */
+    /** Repeated because the data lost in a power failure is random. */
     private static final int TIMES = 12;
 
     private static final int LEAVES = 250;
@@ -56,7 +56,7 @@ class FailedSyncTest {
         }
     }
 
-    /** Syncs, or seals a tile, until the sync of this file fails. */
+    /** Syncs or finalises a tile until the sync of this file fails. */
     private static void fail(Path folder, FaultyDisk disk, String file) {
         try (LogStore store = open(folder, disk)) {
             for (int i = 0; i < LEAVES; i++) {

@@ -20,22 +20,23 @@ import java.util.function.Consumer;
 import org.chancery.ledger.LedgerException;
 
 /**
- * A disk that dies at a chosen step and after that refuses everything, as for a killed process. {@link #losePower} then
- * takes back what was never fsynced: ends and middles of files, and names whose folder was not synced.
+ * A disk that crashes at a given step and then rejects all operations, as if the process were killed.
+ * {@link #losePower} then discards data that was never fsynced: ends and middles of files, and entries of unsynced
+ * directories.
  */
 public final class FaultyDisk implements Disk {
 
-    /** What becomes of the step at which the disk dies. */
+    /** The outcome of the step at which the disk crashes. */
     public sealed interface Fault {
         record NotDone() implements Fault {}
 
         record Done() implements Fault {}
 
-        /** Of a write only so many bytes are done; from the end if negative. Steps that write nothing are not done. */
+        /** Writes only this many bytes, counted from the end if negative. Steps other than writes are skipped. */
         record Torn(int bytes) implements Fault {}
     }
 
-    /** The process is dead. */
+    /** Thrown by every operation from the simulated crash onwards. */
     static final class Dead extends IOException {
         Dead(String step) {
             super("dead at " + step);
@@ -44,7 +45,7 @@ public final class FaultyDisk implements Disk {
 
     private final int dieAt;
     private final Fault fault;
-    /** Sorted, so that a seed damages the same files whatever the temporary folder is called. */
+    /** Sorted, so that a seed damages the same files regardless of the temporary directory's name. */
     private final Map<Path, Written> files = new TreeMap<>();
 
     private final Set<Path> syncedFolders = new HashSet<>();
@@ -54,9 +55,9 @@ public final class FaultyDisk implements Disk {
     private boolean dead;
 
     /**
-     * What was done, or was to be done when the disk died.
+     * An operation that was executed, or attempted at the crash.
      *
-     * @param writes whether bytes are written, so that it may be torn
+     * @param writes whether it writes bytes and can therefore be torn
      */
     record Step(String act, Path path, boolean writes) {
         String name() {
@@ -64,13 +65,13 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /** A file's content: how much of it was fsynced. */
+    /** Tracks how much of a file was fsynced. */
     private static final class Written {
         private long synced;
         private long givenUp = Long.MAX_VALUE;
     }
 
-    /** How to take back a change of a name, on the disk that loses power: that may be a later process's. */
+    /** An unsynced directory change. It is undone on the disk that loses power, possibly after a restart. */
     private record PendingName(Path folder, Undo undo) {}
 
     @FunctionalInterface
@@ -88,7 +89,7 @@ public final class FaultyDisk implements Disk {
         this.fault = fault;
     }
 
-    /** Counts steps and never dies. */
+    /** Returns a disk that records steps and never crashes. */
     public static FaultyDisk sound() {
         return new FaultyDisk(Integer.MAX_VALUE, new Fault.NotDone());
     }
@@ -105,7 +106,7 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    /** The disk as the next process finds it when this one was killed: what is not synced is still there, unsynced. */
+    /** Returns the disk as the next process sees it after a kill: unsynced data is present but not durable. */
     FaultyDisk restarted(int nextDieAt, Fault nextFault) {
         FaultyDisk next = new FaultyDisk(nextDieAt, nextFault);
         next.files.putAll(files);
@@ -114,14 +115,14 @@ public final class FaultyDisk implements Disk {
     }
 
     /**
-     * The next sync of a file of this name fails, and nothing else. As Linux does, the disk takes what it could not write
-     * for written from then on: it is read from memory, and later syncs of the same file leave it out and succeed.
+     * Fails only the next sync of the file with this name. As on Linux, the unwritten data then counts as clean: reads
+     * return it from memory, and later syncs skip it and succeed.
      */
     void failNextSync(String file) {
         failing = Optional.of(file);
     }
 
-    /** What was done, the step at which the disk died included. */
+    /** Returns all steps, including the one at which the disk crashed. */
     List<Step> steps() {
         return List.copyOf(steps);
     }
@@ -221,7 +222,7 @@ public final class FaultyDisk implements Disk {
         step("sync folder", folder, () -> pendingNames.removeIf(name -> name.folder.equals(folder)));
     }
 
-    /** Takes back the newest changes of names, how many is chance, and spoils what was not synced of any file. */
+    /** Undoes a random number of the latest directory changes, and corrupts the unsynced part of every file. */
     public void losePower(Random random) throws IOException {
         for (int lost = random.nextInt(pendingNames.size() + 1); lost > 0; lost--) {
             pendingNames.pop().undo.run(files);

@@ -32,7 +32,7 @@ class FolderLockTest {
         }
     }
 
-    /** To the system, a process that closes the file once has given up its lock, however often it has it open. */
+    /** The OS releases a process's lock as soon as it closes any descriptor of the file. */
     @Test
     @Requires(Tool.PROCFS)
     void aRefusalInThisProcessLetsNoOtherProcessIn() throws IOException {

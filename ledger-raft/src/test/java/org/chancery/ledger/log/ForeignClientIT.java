@@ -26,8 +26,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Another implementation of the same standards reads our log: Go's module checksum database client (Debian packages
- * golang and golang-golang-x-mod-dev, which {@code .ci/run} installs) opens the checkpoint and checks every leaf.
+ * Tests that an independent implementation can read our log. Go's module checksum database client opens the checkpoint
+ * and verifies every leaf. Needs the Debian packages golang and golang-golang-x-mod-dev, which {@code .ci/run}
+ * installs.
  */
 @Requires(Tool.GO)
 @Tag(Suite.INTEROP)

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Who has no verifier of ours cuts the C2SP tlog-proof out of a receipt, by the commands that the documentation gives, and
- * checks it with Go (Debian packages golang and golang-golang-x-mod-dev).
+ * Verifies a receipt without our verifier: extracts the C2SP tlog-proof with the documented commands and checks it with
+ * Go (Debian packages golang and golang-golang-x-mod-dev).
  */
 @Requires(Tool.GO)
 @KeepInFastTier("I4: third-party code verifies our receipts")

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Other implementations and ours agree on the further signature lines, both ways: OpenSSL on P-256 and SM2, Go on Ed25519
- * and P-256 (Debian packages openssl, golang and golang-golang-x-mod-dev).
+ * Tests the additional signatures against other implementations, in both directions: OpenSSL for P-256 and SM2, Go for
+ * Ed25519 and P-256 (Debian packages openssl, golang and golang-golang-x-mod-dev).
  */
 @Requires(Tool.OPENSSL)
 @Tag(Suite.INTEROP)
@@ -42,7 +42,7 @@ class ForeignSignaturesIT {
     private static final String ORIGIN = "chancery.example/main";
     private static final Path PROGRAM = Path.of("src/test/go/lines/main.go").toAbsolutePath();
 
-    /** SubjectPublicKeyInfo before the point of an SM2 key, GM/T 0006 and RFC 5480 §2. */
+    /** The SubjectPublicKeyInfo prefix before the point of an SM2 key (GM/T 0006 and RFC 5480 §2). */
     private static final byte[] SM2_SPKI =
             HexFormat.of().parseHex("3059301306072a8648ce3d020106082a811ccf5501822d034200");
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ids of old leaves are found in their file, and the file is made again from the bundles when it is unsound. */
+/** Tests lookup of old leaves in the id file, and that a corrupt file is rebuilt from the bundles. */
 class IdIndexTest {
 
     private static final int LEAVES = IdIndex.GROUP + 2 * HashTree.WIDTH;
@@ -88,7 +88,7 @@ class IdIndexTest {
         assertThat(Files.readAllBytes(file)).isEqualTo(sound);
     }
 
-    /** Two ids in each other's place, with the right checksum. */
+    /** Swaps two ids while keeping the checksum valid. */
     @Test
     void aFileThatLeadsToOtherLeavesIsNamed() throws IOException {
         IdIndex sound = open();

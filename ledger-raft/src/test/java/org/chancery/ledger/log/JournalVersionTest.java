@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Stores of earlier and later versions of the program. */
+/** Tests opening stores written by older and newer releases. */
 class JournalVersionTest {
 
     private static final int VERSION_AT = JournalFrame.PREFIX + 8;
@@ -35,7 +35,7 @@ class JournalVersionTest {
         return Files.readAllBytes(journal())[VERSION_AT];
     }
 
-    /** As a program of that version would have begun the journal. */
+    /** Rewrites the journal header with this format version. */
     private void make(int version) throws IOException {
         byte[] bytes = Files.readAllBytes(journal());
         int length = ByteBuffer.wrap(bytes).getInt();
@@ -60,7 +60,7 @@ class JournalVersionTest {
         store.append(new UUID(7, i), 1, i, ("{\"n\":" + i + "}").getBytes(StandardCharsets.US_ASCII), new byte[9]);
     }
 
-    /** From then on a program of before refuses it: it would lose what follows the 256th leaf. */
+    /** Older releases must then reject the journal, since they would lose everything after the 256th leaf. */
     @Test
     void anOldOneIsOpenedAndWrittenAnewBeforeAnythingFollows() throws IOException {
         Head head = filled(200);
@@ -83,7 +83,7 @@ class JournalVersionTest {
         }
     }
 
-    /** Of before a tile was sealed, and cut short by a crash. */
+    /** The journal predates the first finalised tile and was truncated by a crash. */
     @Test
     void anOldOneWithATornEndIsCutAndWrittenAnew() throws IOException {
         filled(200);

@@ -20,7 +20,7 @@ import org.chancery.ledger.verify.Rfc6962;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Readers see whole changes while one thread appends over several seals: every proof they get verifies. */
+/** Tests that concurrent readers get valid proofs while one thread appends across several tiles. */
 class LogStoreConcurrencyTest {
 
     private static final int LEAVES = 1500;

@@ -9,7 +9,7 @@ import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Leaves taken from a peer's store. */
+/** Tests copying leaves from a peer's store. */
 class LogStoreCopyTest {
 
     private static final int OWN = 100;
@@ -18,7 +18,7 @@ class LogStoreCopyTest {
     @TempDir
     private Path temp;
 
-    /** More than two tiles, cut off and opened again on the way. */
+    /** Copies more than two tiles, closing and reopening the store along the way. */
     @Test
     void aCopyEqualsItsOriginalAndTellsRaftNothingUntilItIsComplete() {
         try (LogStore original = LogStore.open(temp.resolve("original"))) {
@@ -40,7 +40,7 @@ class LogStoreCopyTest {
                         .isEqualTo(leaf.index());
                 assertThat(copy.lastApplied()).isEqualTo(before);
             }
-            // Raft applies again what came after the old position: it finds every leaf.
+            // Raft reapplies entries after the old position; their leaves already exist.
             append(copy, OWN);
             assertThat(copy.head()).isEqualTo(original.head());
             copy.applied(original.lastApplied().term(), original.lastApplied().index());

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Random appends, repetitions, entries without leaf, syncs and reopenings against a list and {@link NaiveTree}. After each
- * opening the store seals at other times than before.
+ * Checks random appends, duplicates, entries without a leaf, syncs and reopens against a list and {@link NaiveTree}.
+ * Each reopen uses a new random finalisation policy.
  */
 class LogStorePropertyTest {
 
@@ -128,7 +128,7 @@ class LogStorePropertyTest {
         assertThat(empty).isEmpty();
     }
 
-    /** A recursive comparison would visit each byte by reflection. */
+    /** Avoids a recursive comparison, which would inspect every byte by reflection. */
     private static List<Object> contents(Leaf leaf) {
         HexFormat hex = HexFormat.of();
         return List.of(

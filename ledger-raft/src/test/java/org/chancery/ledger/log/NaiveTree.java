@@ -5,7 +5,7 @@ import java.util.List;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.verify.Rfc6962;
 
-/** RFC 9162 §2.1 word by word over all leaves, without any storage: the oracle. */
+/** Test oracle: a literal, in-memory implementation of RFC 9162 §2.1. */
 public final class NaiveTree {
 
     private final List<byte[]> leaves = new ArrayList<>();

@@ -3,7 +3,7 @@ package org.chancery.ledger.log;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A disk that passes every step on to another one; a test changes those of its files. */
+/** Forwards every operation to another disk. Subclasses intercept operations on its files. */
 public abstract class PassingDisk implements Disk {
 
     private final Disk disk;
@@ -12,7 +12,7 @@ public abstract class PassingDisk implements Disk {
         this.disk = disk;
     }
 
-    /** What becomes of a file that is written from now on. */
+    /** Wraps a file that was just opened for writing. */
     protected abstract Out opened(Out file);
 
     @Override
@@ -45,7 +45,7 @@ public abstract class PassingDisk implements Disk {
         disk.syncFolder(folder);
     }
 
-    /** A file that is written as the other disk's is. */
+    /** Forwards every operation to the wrapped file. */
     public abstract static class PassingOut implements Out {
 
         private final Out file;

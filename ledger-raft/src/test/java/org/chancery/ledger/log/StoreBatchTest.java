@@ -22,7 +22,7 @@ import org.chancery.ledger.Ledger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leaves of one Raft entry, which are written together: all of them come, in order, wherever the writing ended. */
+/** Tests that all leaves of one Raft entry end up in the log, in order, wherever the write is interrupted. */
 class StoreBatchTest {
 
     private static final long TERM = 3;
@@ -30,7 +30,7 @@ class StoreBatchTest {
     @TempDir
     private Path temp;
 
-    /** Cut off at every frame, around it, and within: applied again, the entry makes what is missing, and no more. */
+    /** Truncates at, around and inside every frame. Reapplying the entry adds only the missing leaves. */
     @Test
     void aBatchThatWasWrittenInPartIsAppliedAgain() throws IOException {
         List<Entry> batch = new ArrayList<>(records(3, 8));
@@ -72,7 +72,7 @@ class StoreBatchTest {
         }
     }
 
-    /** Cut off after tiles that it filled were sealed: these are not made again, and the rest comes. */
+    /** Truncates after some of the batch's tiles were finalised. Reapplying adds only the remaining leaves. */
     @Test
     void aBatchThatWasSealedInPartIsAppliedAgain() throws IOException {
         StoreState.Sealing eachTile = new StoreState.Sealing(1, Long.MAX_VALUE);
@@ -99,7 +99,7 @@ class StoreBatchTest {
         }
     }
 
-    /** More than is read of the journal at once. */
+    /** The tile exceeds the limit for a single journal read. */
     @Test
     void aTileOfLargeLeavesIsSealedLeafByLeaf() {
         Path folder = temp.resolve("large");
@@ -150,11 +150,11 @@ class StoreBatchTest {
                             store.append(TERM, 1, List.of(twice, records(9, 10).getFirst())))
                     .isInstanceOf(IllegalArgumentException.class);
             assertThat(store.size()).isEqualTo(4);
-            store.append(TERM, 3, records(4, 5)); // nothing was begun: it goes on
+            store.append(TERM, 3, records(4, 5)); // no write was started, so the store is still usable
         }
     }
 
-    /** Each frame's end and the bytes about it, and some places within. */
+    /** Returns the positions at and around each frame's end, and a sample inside frames. */
     private static Set<Long> cuts(long before, long after) {
         Set<Long> cuts = new TreeSet<>(List.of(before, after));
         for (long position = before; position <= after; position += position < before + 600 ? 1 : 4_001) {

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The table of failures: at every step by which the store touches the disk, the process dies with the step done, not
- * done or half done, with and without a loss of power; and it may die again while it recovers. What is opened then is
- * an exact prefix of what was applied, and applying the rest again gives the log that no failure would have given.
+ * Crashes the store before, during and after every disk operation, with and without power loss, and sometimes again
+ * during recovery. The reopened store must be an exact prefix of the applied entries, and reapplying the rest must give
+ * the same log as a run without faults.
  */
 class StoreCrashTest {
 
@@ -52,7 +52,7 @@ class StoreCrashTest {
                 .contains("write journal.tmp", "rename to journal", "write journal", "sync journal");
     }
 
-    /** Two tiles leave the journal at once, and one of them is not the first of its kind. */
+    /** Finalises two tiles at once in a store that already has tile files. */
     @Test
     void everyStepOfSealingSeveralTiles() throws IOException {
         CrashTable table = new CrashTable(seed, folder, 1190, 9, 1, true);
@@ -68,7 +68,7 @@ class StoreCrashTest {
                 .doesNotContain("write tile/0/001.tmp");
     }
 
-    /** A store whose last process was killed while it wrote a frame. */
+    /** The previous process was killed while writing a frame. */
     @Test
     void everyStepOfCuttingATornJournal() throws IOException {
         CrashTable table = new CrashTable(seed, folder, 200, 3, 0, true);
@@ -82,7 +82,7 @@ class StoreCrashTest {
                 .contains("sync folder store", "write journal");
     }
 
-    /** The 65,536th leaf fills a tile of the second level and a file of ids: every step of these, others by sample. */
+    /** Leaf 65,536 fills a second-level tile and an id file. Tests all their steps and samples the rest. */
     @Test
     @Tag(Suite.FAULTS)
     void stepsOfSealingATileOfTheSecondLevelAndOfMakingTheIdsAgain() throws IOException {

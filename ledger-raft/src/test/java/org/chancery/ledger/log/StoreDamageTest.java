@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was safely written and then altered is named, with its file and offset, and never handed out. */
+/** Tests that corruption of persisted data is reported with file and offset, and the data never returned. */
 class StoreDamageTest {
 
     private static final int LEAVES = 600;
@@ -41,7 +41,7 @@ class StoreDamageTest {
         }
     }
 
-    /** Seals each tile as soon as it is full. */
+    /** Opens a store that finalises each tile as soon as it is full. */
     private LogStore open() {
         return LogStore.open(folder, new FileDisk(folder), new StoreState.Sealing(1, Long.MAX_VALUE));
     }
@@ -119,7 +119,7 @@ class StoreDamageTest {
         new SyncMark(512, synced).write(new FileDisk(folder), folder.resolve("synced"));
         for (int length = (int) synced; length <= all.length; length++) {
             Files.write(journal, Arrays.copyOf(all, length));
-            // Opened without closing, as a killed process leaves it: closing would sync.
+            // The store is in the state a killed process leaves: a normal close would have synced it.
             LogStore store = LogStore.open(folder, FaultyDisk.sound());
             long applied = store.lastApplied().index();
             assertThat(applied).isBetween(599L, 601L);
@@ -151,7 +151,7 @@ class StoreDamageTest {
             assertThat(store.entries(0, 256)).isEqualTo(sealed);
             assertThat(store.entries(2, LEAVES - 512)).isEqualTo(journalled);
             assertThat(store.publicParts(254, LEAVES + 1)).hasSize(LEAVES - 254);
-            frames[frames.length - 21] ^= 1; // its last byte that is public
+            frames[frames.length - 21] ^= 1; // the last byte of the public part
             Files.write(journal, frames);
             assertThatThrownBy(() -> store.entries(2, LEAVES - 512))
                     .isInstanceOf(LedgerException.DamagedStore.class)
@@ -177,7 +177,7 @@ class StoreDamageTest {
         assertThat(damageAtOpening()).hasMessageContaining("older journal");
     }
 
-    /** Also in a frame that makes no leaf, and while the store goes on. */
+    /** Corruption is also detected in a frame without a leaf, while the store is open. */
     @Test
     void rotInTheJournalOfARunningStoreIsNamed() throws IOException {
         Path journal = folder.resolve("journal");
@@ -199,7 +199,7 @@ class StoreDamageTest {
         }
     }
 
-    /** A checksum anybody can make; the tree has the leaf's hash. */
+    /** An attacker can recompute the checksum, but the tree still holds the original leaf hash. */
     @Test
     void aLeafExchangedInTheJournalWithItsChecksumIsNotHandedOut() throws IOException {
         Path journal = folder.resolve("journal");
@@ -290,7 +290,7 @@ class StoreDamageTest {
                 LedgerException.DamagedStore.class, () -> LogStore.open(folder).close());
     }
 
-    /** Whoever can write the journal can make checksums fit: a frame is no frame for that. */
+    /** An attacker who can write the journal can forge checksums, so the frame structure is validated too. */
     @Test
     void aCraftedFrameIsNamedWithItsPlace() throws IOException {
         Path journal = folder.resolve("journal");
@@ -334,7 +334,7 @@ class StoreDamageTest {
                 .array();
     }
 
-    /** Frames of another kind, all of them sound, where leaves were. */
+    /** Overwrites leaf frames with valid frames of another type. */
     @Test
     void leavesThatWereReplacedByOtherFramesAreFoundByAWholeCheck() throws IOException {
         Path journal = folder.resolve("journal");
@@ -346,7 +346,7 @@ class StoreDamageTest {
             byte[] none = new JournalFrame.NoLeaf(new LogStore.Applied(1, 1)).encode();
             ByteBuffer altered = ByteBuffer.wrap(bytes).position(from);
             for (int n = 0; n < leaf; n++) {
-                altered.put(none); // as many bytes as some leaves have
+                altered.put(none); // in total, the length of a whole number of leaf frames
             }
             Files.write(journal, Arrays.copyOf(bytes, bytes.length));
             assertThat((altered.position() - from) % leaf).isZero();

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rotten or torn file of every kind that is sealed, each in a log that is long enough to have it, is named with the place. */
+/**
+ * Tests that corruption or truncation of each type of finalised file is reported with its location. The log is long
+ * enough to contain every type.
+ */
 class TileDamageTest {
 
     private static final int LEAVES = 65_536 + 700;
@@ -41,7 +44,7 @@ class TileDamageTest {
         }
     }
 
-    /** Which byte of the altered hash it was, no hash can tell. */
+    /** Reports the start of the hash, since the altered byte cannot be identified. */
     @Test
     void aRottenHashIsNamed() throws IOException {
         for (Sealed tile : List.of(
@@ -99,7 +102,7 @@ class TileDamageTest {
         }
     }
 
-    /** Not damage: whatever is wrong with the ids is read from the bundles again. */
+    /** A corrupt id file is not an error: it is rebuilt from the bundles. */
     @Test
     void theIdsAreMadeAgain() throws IOException {
         Path ids = TilePath.ids(folder, 0);
@@ -134,7 +137,7 @@ class TileDamageTest {
         }
     }
 
-    /** By a start, or else by whoever reads the bundle; that a whole check reads all, StoreDamageTest shows. */
+    /** Returns the error from opening the store or reading the bundle. The full scan is tested elsewhere. */
     private static LedgerException.DamagedStore found(Sealed sealed, byte[] altered) throws IOException {
         Files.write(sealed.file(), altered);
         long first = sealed.bundle() * HashTree.WIDTH;

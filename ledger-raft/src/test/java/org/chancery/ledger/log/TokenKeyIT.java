@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keys in tokens, with SoftHSM (Debian package softhsm2) and keys made as OPERATING says. */
+/** Tests PKCS#11 keys with SoftHSM (Debian package softhsm2), generated as in the operating guide. */
 @Requires(Tool.SOFTHSM)
 @Tag(Suite.INTEROP)
 class TokenKeyIT {
@@ -60,7 +60,7 @@ class TokenKeyIT {
     private static long slot;
     private static Path pinFile;
 
-    /** The library reads its settings from the environment, which the build points to a file of ours. */
+    /** SoftHSM locates its configuration through an environment variable, which the build sets. */
     @BeforeAll
     static void makeToken() throws IOException, InterruptedException {
         Path settings = Path.of(System.getenv("SOFTHSM2_CONF"));
@@ -96,7 +96,7 @@ class TokenKeyIT {
         assertThat(TokenKey.open(place("log", pinFile), ORIGIN).publicKey()).isEqualTo(token.publicKey());
     }
 
-    /** Its certificate names the log, the verifier key the node: a token holds no names of ours. */
+    /** The certificate names the log but the verifier key names the node: key names are not stored in tokens. */
     @Test
     void aNodeSignsItsRecordsWithIt() {
         NodeKey node = NodeKey.inToken(place("log", pinFile), "engine-1");
@@ -116,7 +116,7 @@ class TokenKeyIT {
         TokenKey token = TokenKey.open(place("log", pinFile), ORIGIN);
         byte[] message = "message".getBytes(StandardCharsets.UTF_8);
         token.sign(message);
-        // logged out behind its back, as a token is that was pulled and plugged in again
+        // simulates unplugging and reconnecting the token
         logOut();
         assertThatThrownBy(() -> token.sign(message))
                 .isInstanceOf(LedgerException.Unavailable.class)
@@ -128,7 +128,7 @@ class TokenKeyIT {
 
     @Test
     void aWrongPinIsTriedOnceAndNamedWithoutBeingShown() throws IOException {
-        logOut(); // a token asks each program once
+        logOut(); // a token checks the PIN only once per process
         Path wrong = ownerOnly("wrong", "0000-secret\n");
         assertThatThrownBy(() -> TokenKey.open(place("log", wrong), ORIGIN))
                 .isInstanceOf(LedgerException.Unavailable.class)
@@ -143,7 +143,7 @@ class TokenKeyIT {
         logOut();
         assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("CKR_");
         assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("rejects the PIN");
-        // the right PIN is back, but a token that refused one is not asked again by itself
+        // the PIN is correct again, but there is no automatic retry after a rejection
         Files.writeString(mayChange, PIN);
         assertThatThrownBy(() -> token.sign(message)).hasMessageContaining("rejects the PIN");
         assertThat(TokenKey.open(place("log", mayChange), ORIGIN).sign(message)).isNotEmpty();
@@ -160,7 +160,7 @@ class TokenKeyIT {
         refused(place("log", folder.resolve("none")), "none");
     }
 
-    /** From a file into a token, and on to another key of it when the first one is lost; never by itself. */
+    /** Rotates from a file key to a token key, then replaces that key as lost. Neither happens automatically. */
     @Test
     void aLogChangesToAKeyInATokenByAnEntry() throws IOException, InterruptedException {
         generate("next");
@@ -200,7 +200,7 @@ class TokenKeyIT {
         assertThat(next.entries()).containsExactly(2L, 3L);
         assertThat(Files.readString(data.resolve("log.keys")).lines()).hasSizeGreaterThan(4);
         assertThatThrownBy(() -> Quorum.start(inToken)).hasMessageContaining(change.key());
-        // a key that ended does not come back
+        // a retired key cannot be reactivated
         QuorumConfig inNext = plain.signingWith(new Signing(Set.of(), Optional.of(place("next", pinFile))));
         assertThatThrownBy(() -> LogKeys.change(
                         inNext, new LogKeys.Line.InToken("log"), routine, List.of(clerk), Clock.systemUTC()))
@@ -209,7 +209,7 @@ class TokenKeyIT {
         theTokenIsLost(data, inFile, inNext, clerk);
     }
 
-    /** Nothing of it is left to sign with: the next key lies in a file again, and two entries say so. */
+    /** The token can no longer sign, so the next key is a file key again. Two entries record the change. */
     private static void theTokenIsLost(Path data, QuorumConfig inFile, QuorumConfig inToken, LogKeys.Officer clerk)
             throws IOException {
         LogKeys.Line file = new LogKeys.Line.Further(Signing.Algorithm.P256);
@@ -262,7 +262,7 @@ class TokenKeyIT {
         return file;
     }
 
-    /** With the JDK's keytool, as an operator does. */
+    /** Generates a key with the JDK's keytool, as an operator would. */
     private static void generate(String alias) throws IOException, InterruptedException {
         Path settings = Files.writeString(
                 folder.resolve(alias + ".cfg"),

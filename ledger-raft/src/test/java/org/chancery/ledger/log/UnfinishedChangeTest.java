@@ -10,7 +10,7 @@ import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The virtual machine fails in the middle of a change, as when there is no memory left. */
+/** Tests a JVM error, such as running out of memory, in the middle of a write. */
 class UnfinishedChangeTest {
 
     @TempDir
@@ -18,7 +18,7 @@ class UnfinishedChangeTest {
 
     private boolean failing;
 
-    /** A write is done, and then the virtual machine fails. */
+    /** Returns a disk that can throw a JVM error after completing a write. */
     private Disk disk() {
         return new PassingDisk(new FileDisk(folder)) {
             @Override

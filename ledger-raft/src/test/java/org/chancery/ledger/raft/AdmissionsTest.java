@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Whose word a new node takes. */
+/** Tests which members' responses a joining node trusts. */
 class AdmissionsTest {
 
     private static final Map<String, byte[]> TRUE = files("[\"admin\"]");

@@ -15,7 +15,7 @@ import org.chancery.ledger.raft.Proposing.Asked;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** I1: an append that stops waiting is reported as refused only if its entry can never be committed. */
+/** I1: an append that stops waiting is reported as rejected only if its entry can never be committed. */
 class AppendingTest {
 
     enum Reason {
@@ -48,7 +48,7 @@ class AppendingTest {
         assertThat(followed).containsExactly(entry.id());
     }
 
-    /** Returns what the caller gets. */
+    /** Returns the exception that the caller receives. */
     private Throwable stopWaiting(Reason reason) {
         Asked asked = new Asked(null, new Proposal(1, entry), wait);
         boolean interrupt = reason == Reason.INTERRUPT;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is restored of a node with shards rests on nothing that is not. */
+/** Tests that the backup of a sharded node has no entry that depends on an entry outside the backup. */
 @Tag(Suite.FAULTS)
 class BackupCutIT {
 
@@ -73,7 +73,7 @@ class BackupCutIT {
         }
     }
 
-    /** Each entry rests on the one before; the first, as after a reservation, does not say so. */
+    /** Each entry depends on the previous one. For the first, this is implicit, as after a reservation. */
     private void round() {
         long sent = Records.appendSurely(east).index();
         append(west, Orders.entry("message-received", Map.of("shard", "east", "entry", sent, "hash", "h")));
@@ -87,7 +87,7 @@ class BackupCutIT {
         Records.appendSurely(east, 2);
         List.of("voter-1", "voter-2", "voter-3").forEach(group::stop);
         group.start("voter-1");
-        List.of("voter-2", "voter-3").forEach(group::stop); // they start with it if its port was taken meanwhile
+        List.of("voter-2", "voter-3").forEach(group::stop); // they restart with voter-1 if its port was taken meanwhile
 
         assertThat(make("backup", Duration.ofMillis(200)).leftOut()).isEqualTo(2);
         assertThat(restored("backup", "added-to")).containsExactly(rounds + 2, rounds + 1, rounds);
@@ -102,7 +102,7 @@ class BackupCutIT {
                 config("data"), temp.resolve(backup), Optional.of(temp.resolve("person-keys")), "", majority);
     }
 
-    /** The sizes of main, east and west. */
+    /** Restores the backup and returns the sizes of main, east and west. */
     private List<Long> restored(String backup, String into) {
         Backup.restore(temp.resolve(backup), config(into), new Backup.Wish(false, Optional.empty(), Optional.empty()));
         VoterFolder voter = new VoterFolder(temp.resolve(into).resolve("voter-1"));

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is copied of a running node, and what can be made of it. */
+/** Tests backup of a running node, and restore. */
 @Tag(Suite.FAULTS)
 class BackupIT {
 
@@ -49,7 +49,7 @@ class BackupIT {
         return Backup.make(config(from), temp.resolve("backup"), personKeys, "CHANCERY_ZONE=UTC\n");
     }
 
-    /** Until the newest entry is under a signature, which is a moment later. */
+    /** Waits until a signed checkpoint covers the latest entry, then creates a backup. */
     private Backup.Made makeAll(LocalGroup group, Optional<Path> personKeys) {
         group.ledger().receipt(group.ledger().head().size() - 1);
         Records.await("a checkpoint on the disk", () -> written(group));
@@ -113,7 +113,7 @@ class BackupIT {
             assertThat(next.index()).isEqualTo(before.size());
             assertThat(next.term()).isGreaterThan(term);
             Records.awaitEqualHeads(group);
-            group.stop("voter-2"); // each of the others has all of it
+            group.stop("voter-2"); // each remaining voter has the full log
             assertThat(Records.appendSurely(group.ledger()).index()).isEqualTo(before.size() + 1);
         }
     }
@@ -210,7 +210,7 @@ class BackupIT {
         }
     }
 
-    /** There is only the newest file of them. */
+    /** Only the latest subject key file is retained. */
     @Test
     void keysOfPersonsServeABackupFromBeforeTheLogsKeyWasChanged() throws IOException {
         Optional<Path> persons = Optional.of(temp.resolve("person-keys"));
@@ -268,7 +268,7 @@ class BackupIT {
                     "the keys of persons", () -> nodes.key("voter-3", "p-1").isPresent());
             assertThat(nodes.key("voter-3", "p-1")).contains(key);
         }
-        // All others are lost, too.
+        // All other nodes are lost too.
         Backup.restore(
                 temp.resolve("backup"), config("alone"), new Backup.Wish(true, Optional.empty(), Optional.empty()));
         try (LocalGroup alone = LocalGroup.start(config("alone"))) {

@@ -24,7 +24,7 @@ import org.chancery.ledger.log.LogStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One Raft entry that carries several records. */
+/** Tests Raft entries that contain several records. */
 class BatchedEntryTest {
 
     private static final long TERM = 3;
@@ -88,7 +88,7 @@ class BatchedEntryTest {
         }
     }
 
-    /** Ratis never gives back the permit of what is refused when it is about to enter the log. */
+    /** Ratis leaks the permit of a request that is rejected just before it enters the log. */
     @Test
     void whatNobodyWantsIsRefusedBeforeItTakesAPermit() throws Exception {
         try (LogStore store = LogStore.open(folder)) {
@@ -117,7 +117,7 @@ class BatchedEntryTest {
                 .build());
     }
 
-    /** Dead after none, one, two or all three records: applied again, the entry makes what is missing, and no more. */
+    /** Crashes after zero to three records. Reapplying the entry adds only the missing leaves. */
     @Test
     void anEntryThatWasAppliedInPartIsAppliedAgain() {
         List<UUID> ids = List.of(first, second, last);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Purged Raft logs: how a voter that was away comes back. */
+/** Tests that a voter catches up after the Raft log was purged while it was offline. */
 @Tag(Suite.FAULTS)
 class CatchUpIT {
 
@@ -54,7 +54,10 @@ class CatchUpIT {
         }
     }
 
-    /** A new term closes the leader's segment where the stopped voter's snapshot ends; purging makes that the start. */
+    /**
+     * A new term closes the leader's segment where the stopped voter's snapshot ends. After the purge, the leader's log
+     * starts there.
+     */
     @Test
     void aVoterThatStoppedJustWhereTheLeadersLogBeginsGoesOn() {
         try (LocalGroup group = Records.start(data, 1)) {
@@ -66,7 +69,7 @@ class CatchUpIT {
             Records.awaitEqualHeads(group);
             assertThat(group.ledger("voter-3").head().size()).isEqualTo(120);
             Records.awaitEqualKeys(group);
-            // Neither group can go on without it now.
+            // Both Raft groups now need voter-3 for a quorum.
             group.stop("voter-2");
             Records.appendSurely(group.ledger());
             assertThat(Records.createSurely(group.personKeys(), "p-1")).isNotEmpty();
@@ -88,7 +91,7 @@ class CatchUpIT {
                     () -> appender.getFollower().getMatchIndex()
                             == appender.getRaftLog().getNextIndex() - 1);
 
-            // What Ratis does with the reply of a follower whose log ended where the leader's log begins.
+            // Simulates Ratis handling the reply of a follower whose log ends where the leader's starts.
             long replyNext = appender.getRaftLog().getStartIndex();
             appender.getFollower()
                     .setNextIndex(appender.getNextIndexForInconsistency(RaftLog.INVALID_LOG_INDEX, replyNext));
@@ -116,7 +119,7 @@ class CatchUpIT {
         return method.invoke(target);
     }
 
-    /** The copy is complete, but Raft did not come to drop the log that it replaces. */
+    /** The copy is complete, but the crash came before Raft dropped the log that it replaces. */
     @Test
     void aVoterThatCrashedRightAfterCopyingGoesOn() {
         try (LocalGroup group = Records.start(data, 20)) {
@@ -150,7 +153,7 @@ class CatchUpIT {
         Records.appendSurely(group.ledger());
         Records.awaitEqualHeads(group);
         assertThat(group.ledger("voter-3").head().size()).isEqualTo(151);
-        // Its vote counts, and carries the group.
+        // The quorum now depends on the recovered voter.
         group.stop("voter-2");
         Records.appendSurely(group.ledger());
     }

@@ -43,7 +43,7 @@ class CheckpointSignerTest {
         signer = new CheckpointSigner(() -> key, store, folder.resolve("checkpoint"), counting(), checkpoint -> {});
     }
 
-    /** Whoever signs asks for the time once. */
+    /** Counts signatures: each one reads the clock exactly once. */
     private Clock counting() {
         InstantSource source = () -> {
             signed.incrementAndGet();
@@ -72,7 +72,7 @@ class CheckpointSignerTest {
         Records.await("a checkpoint of all leaves", () -> signer.newest().head().equals(store.head()));
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
         assertThat(signed.get()).isLessThan(LEAVES);
-        // One at the start, one for each batch begun.
+        // One at startup, plus one per batch.
         assertThat(signed.get()).isBetween(2, 3 + (int) (millis / 50));
     }
 
@@ -94,7 +94,7 @@ class CheckpointSignerTest {
                 .hasMessageContaining("1 leaves");
     }
 
-    /** A side ledger may begin while the node waits for the log's key. */
+    /** A side ledger may start while the node is still waiting for the log key. */
     @Test
     void withoutAKeyItStartsAndSignsOnceThereIsOne() {
         AtomicReference<Optional<LogKey>> later = new AtomicReference<>(Optional.empty());
@@ -144,7 +144,7 @@ class CheckpointSignerTest {
         Records.await(
                 "written",
                 () -> Files.exists(file) && read(file).equals(signer.newest().note()));
-        // One at the start, one for the leaf: what was signed is not signed again.
+        // One at startup and one for the leaf: retrying the write does not sign again.
         assertThat(signed.get()).isEqualTo(2);
     }
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that share nothing but their addresses and certificates, here in one process each with its own folder. */
+/** Tests nodes that share only addresses and certificates. They run in one process, in separate directories. */
 @Tag(Suite.CLUSTER)
 class ClusterIT {
 
@@ -76,7 +76,7 @@ class ClusterIT {
         Ledger ledger = nodes.get(second).ledger();
         assertThat(ledger.find(written.id())).contains(written);
         assertThat(nodes.key(second, "p-1")).contains(key);
-        nodes.append(120); // past a snapshot: what the dead one lacks is purged from Raft's log
+        nodes.append(120); // triggers a snapshot, so the entries that the stopped node lacks are purged from the Raft log
         Records.createSurely(nodes.get(second).personKeys(), "p-2");
 
         nodes.start(first);
@@ -84,7 +84,7 @@ class ClusterIT {
         assertThat(nodes.key(nodes.leader(), "p-2")).isPresent();
     }
 
-    /** All have the same keys: whoever leads signs as the log, and any of them opens what another sealed. */
+    /** All nodes share the keys: any leader can sign for the log, and any node can decrypt another's data. */
     @Test
     void theyAreOneLog() {
         nodes.start("voter-1", "voter-2", "voter-3");
@@ -145,7 +145,7 @@ class ClusterIT {
                                 && peer.head().filter(status.head()::equals).isPresent());
     }
 
-    /** It forgot its votes: it must not found another group with whoever else is away. */
+    /** A node that lost its votes must not bootstrap a second group with other absent nodes. */
     @Test
     void aNodeWhoseLogWasMovedAwayLearnsOfItFromTheLeader() throws IOException {
         nodes.start("voter-1", "voter-2", "voter-3");

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All nodes of a cluster sign with the log's one key; it changes on all of them while they run. */
+/** Tests online rotation of the log key, which all nodes of a cluster share. */
 @Tag(Suite.CLUSTER)
 class ClusterKeysIT {
 
@@ -92,7 +92,7 @@ class ClusterKeysIT {
         return KeyFiles.main(nodes.folder(node)).history();
     }
 
-    /** One that does not lead, so that the others go on. */
+    /** Returns a follower, which can be stopped without interrupting the others. */
     private String standby() {
         String leader = nodes.leader();
         return nodes.running().keySet().stream()
@@ -152,7 +152,7 @@ class ClusterKeysIT {
         }
     }
 
-    /** It takes the old key for the present one until it has caught up. Its log.keys falls behind later, too. */
+    /** The node treats the old key as current until it catches up. Later its log.keys falls behind too. */
     @Test
     void aNodeThatMissedTheLossOfAKeyRecordsTheTheftOfThatOneOnly() throws MalformedTextException {
         String away = standby();
@@ -171,7 +171,7 @@ class ClusterKeysIT {
 
         nodes.start(away);
         nodes.running().keySet().forEach(this::awaitToldOfTheft);
-        KeyFiles.main(nodes.folder(away)).history(beforeTheft); // as if it had been cut off while the others told
+        KeyFiles.main(nodes.folder(away)).history(beforeTheft); // simulates being partitioned while the others distributed the history
         awaitToldOfTheft(away);
         assertThat(verdict(oldReceipt, trust(present).inTheLightOf(history(away))))
                 .isInstanceOf(Verdict.KeyEnded.class);
@@ -187,7 +187,7 @@ class ClusterKeysIT {
         }
     }
 
-    /** It missed both: the next key and the entry that ended the old one. */
+    /** The node missed both the new key and the entry that retired the old one. */
     @Test
     void aNodeThatWasAwayDuringATheftGetsTheNewKeyFromTheOthers() throws MalformedTextException {
         String away = standby();
@@ -225,7 +225,7 @@ class ClusterKeysIT {
         assertThat(LogKeys.history(nodes.folder(careless))).hasValue(LogKeys.UNCHANGED);
     }
 
-    /** Broken off once the theft stands in the log, and done again at another node. */
+    /** The change is interrupted after the compromise is logged, then repeated on another node. */
     @Test
     void whatWasBrokenOffIsCompletedFromAnotherNode() throws IOException, MalformedTextException {
         String first = standby();
@@ -256,7 +256,7 @@ class ClusterKeysIT {
                 .isInstanceOf(Verdict.KeyEnded.class);
     }
 
-    /** As a command leaves it that has handed out the next key. */
+    /** Simulates a rotation command that has distributed the next key to these nodes. */
     private LogKey handedOut(String... to) throws MalformedTextException {
         LogKey next = LogKey.open(temp.resolve("next.p12"), ORIGIN);
         for (String node : to) {
@@ -267,14 +267,14 @@ class ClusterKeysIT {
         return next;
     }
 
-    /** Appends what both officers ordered, and makes no receipt of it. */
+    /** Appends key events authorised by both officers, without creating a receipt. */
     private long recorded(KeyEvent... events) {
         KeyOrder order = KeyOrder.of(ORIGIN, nodes.folder("voter-1").resolve("officers.vkey"), officers, 2);
         return nodes.append(order.entry(List.of(events), "voter-1", 1, CLOCK.instant(), KeyDesk.NONE))
                 .index();
     }
 
-    /** A rotation failed after its first entry; the theft is recorded at the node that knew nothing of it. */
+    /** A rotation failed after its first entry. The compromise is recorded on a node unaware of that. */
     @Test
     void aKeyThatWasNamedAndNeverUsedEndsWithTheStolenOne() throws MalformedTextException {
         String away = standby();
@@ -294,7 +294,7 @@ class ClusterKeysIT {
         assertThat(verdict(forged, trust(key).inTheLightOf(all))).isInstanceOf(Verdict.KeyEnded.class);
     }
 
-    /** Broken off when both entries were in the log, and nobody had a receipt of them. */
+    /** The change is interrupted after both entries are logged, but before any node has their receipts. */
     @Test
     void aTheftThatIsRepeatedDoesNotEndTheKeyThatCameAfterIt() throws MalformedTextException {
         String repeating = standby();
@@ -314,7 +314,7 @@ class ClusterKeysIT {
         nodes.running().keySet().forEach(this::awaitToldOfTheft);
     }
 
-    /** For all that it can tell, the entry says that its key was stolen. */
+    /** The node cannot verify the entry, so it must assume that its key may be compromised. */
     @Test
     void aNodeThatDoesNotKnowTheOfficersSignsNothingAfterAnEntryAboutKeys() throws IOException, MalformedTextException {
         Path file = nodes.folder("voter-2").resolve("officers.vkey");
@@ -332,7 +332,7 @@ class ClusterKeysIT {
         assertThat(verdict(receipt("voter-2", index), trust(firstKey))).isInstanceOf(Verdict.Valid.class);
     }
 
-    /** It is the one whose answer comes first. */
+    /** The compromised node is the one whose response comes first. */
     @Test
     void aNodeInOtherHandsGivesNoKeyOfItsOwnToOneThatJoinsOrRenews() throws IOException, MalformedTextException {
         handedOut("voter-1");
@@ -355,7 +355,7 @@ class ClusterKeysIT {
         }
     }
 
-    /** What the new node sealed under it, no other honest one could open. */
+    /** Other honest nodes could not decrypt data that the new node encrypted with that key. */
     @Test
     void norAKeyOfTheGroupThatOnlyItHas() {
         nodes.stop("voter-1");
@@ -378,11 +378,11 @@ class ClusterKeysIT {
                 nodes.ledger("voter-1").members().orElseThrow().roster(),
                 nodes.ledger("voter-2").members().orElseThrow().roster(),
                 joining.change())));
-        nodes.awaitEqualHeads(); // so that all answer, the hostile one too
+        nodes.awaitEqualHeads(); // so that all nodes respond, including the compromised one
         assertThat(joining.await(Duration.ofSeconds(60))).isTrue();
     }
 
-    /** Whoever leads could write such an entry; its key must not become the log's, and the log's must not end. */
+    /** A malicious leader could append such an entry. It must neither add a log key nor retire one. */
     @Test
     void whatNoOfficerOrderedChangesNoKey() throws MalformedTextException {
         VerifierKey key = VerifierKey.parse(firstKey);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that signs with SM2 besides Ed25519. */
+/** Tests a cluster that signs with SM2 in addition to Ed25519. */
 @Tag(Suite.CLUSTER)
 class ClusterLinesIT {
 
@@ -74,7 +74,7 @@ class ClusterLinesIT {
         }
     }
 
-    /** Lines are settled at the founding, so the plain cluster makes way for another one in the same folders. */
+    /** Algorithms are fixed at bootstrap, so this replaces the default cluster in the same directories. */
     private LocalNodes found(LogKeys.Officer officer) throws IOException {
         LocalNodes nodes = LocalNodes.found(ORIGIN, temp.resolve("nodes"));
         Files.move(temp.resolve("nodes"), temp.resolve("plain"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Side ledgers of nodes that have a process each. */
+/** Tests side ledgers in cluster mode, with one voter per node. */
 @Tag(Suite.CLUSTER)
 class ClusterSidesIT {
 
@@ -45,7 +45,7 @@ class ClusterSidesIT {
         nodes.close();
     }
 
-    /** Added while all go on; who comes later reads of it, gets what is there, and votes in it as in the main one. */
+    /** The side ledger is added online. A node that joins later discovers it, catches up and becomes a voter. */
     @Test
     void allNodesKeepItAndThoseThatJoinAndItIsLedWhereTheMainOneIs() {
         nodes.append(Orders.entry(
@@ -62,7 +62,7 @@ class ClusterSidesIT {
         awaitAll(33, 4);
     }
 
-    /** It may have been stolen. That a side ledger waits for its successor lets it in no longer. */
+    /** The node may be compromised, so it is locked out even while a side ledger awaits its replacement. */
     @Test
     void whoWasReplacedIsRefusedAlsoWhileItVotesOnASideLedger() throws IOException {
         nodes.append(Orders.entry(
@@ -78,7 +78,7 @@ class ClusterSidesIT {
         assertThat(joining.await(Duration.ofSeconds(60))).isTrue();
         VoterFolder successor = new VoterFolder(nodes.folder("voter-4").resolve("voter-4"));
         successor.create();
-        Files.createFile(successor.sides().resolve(NAME)); // so it cannot begin there
+        Files.createFile(successor.sides().resolve(NAME)); // prevents the side ledger from starting on this node
         nodes.start("voter-4");
         try (LocalGroup gone = nodes.running().remove(replaced)) {
             Records.await("it to be refused", () -> isRefused(gone, leader));
@@ -127,7 +127,7 @@ class ClusterSidesIT {
                                 .isPresent()));
     }
 
-    /** On the node that leads the main ledger; repeated, they are there once. */
+    /** Appends on the main ledger's leader. Retries are idempotent. */
     private void appendReadings(int count) {
         List<Entry> readings = Stream.generate(() -> Records.of(UUID.randomUUID()))
                 .limit(count)

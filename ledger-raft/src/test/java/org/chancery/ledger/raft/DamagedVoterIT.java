@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rotten logs, damaged and failing stores: such a voter stays out, says why, and returns once it is put right. */
+/** Tests that a voter with a corrupt log or failing store stays offline, reports why, and rejoins after repair. */
 @Tag(Suite.FAULTS)
 class DamagedVoterIT {
 
     @TempDir
     Path data;
 
-    /** Where a rotten log ends, nobody knows: to drop it could forget what the voter had acknowledged. */
+    /** The true end of a corrupt log is unknown, so dropping it could lose acknowledged entries. */
     @Test
     void aRottenRaftLogKeepsItsVoterOutAndIsLeftAlone() throws IOException {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -110,7 +110,7 @@ class DamagedVoterIT {
     void aVoterWhoseStoreFailsClosesItselfAndCanBeStartedAgain() {
         try (LocalGroup group = Records.start(data, 1_000)) {
             Records.appendSurely(group.ledger());
-            // As when its disk fails: the next leaf cannot be written.
+            // Simulates a disk failure: the next leaf cannot be written.
             group.slot("voter-3").required().voter().store().close();
             Records.appendSurely(group.ledger());
             Records.await("voter-3 is out, and says why", () -> {

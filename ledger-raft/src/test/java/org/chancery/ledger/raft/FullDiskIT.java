@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes, of which one after the other runs out of disk: what each does, and that it loses nothing. */
+/** Tests how three nodes behave as they run out of disk space, and that no data is lost. */
 @Tag(Suite.FAULTS)
 class FullDiskIT {
 
@@ -77,7 +77,7 @@ class FullDiskIT {
                         .anyMatch(node -> !node.getKey().equals(first)
                                 && node.getValue().ledger().writableTerm().isPresent()));
         nodes.append(5);
-        agree(10); // below the floor it still follows
+        agree(10); // below the minimum free space, the node still replicates
 
         free.get(first).set(FLOOR / 4 - 1);
         LocalGroup spent = nodes.get(first);
@@ -91,18 +91,18 @@ class FullDiskIT {
         assertThatThrownBy(() -> spent.ledger().head())
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("until its disk has space");
-        nodes.append(120); // past a snapshot: it cannot have them from Raft's log
+        nodes.append(120); // triggers a snapshot, so the node cannot catch up from the Raft log
         assertThat(spent.ledger().status().head().size()).isEqualTo(10);
 
         free.get(first).set(PLENTY);
         agree(130);
     }
 
-    /** Whoever leads then refuses what is new by itself (the engine's gate); what must end still can. */
+    /** The leader's commit gate rejects new work, but work in progress can still finish. */
     @Test
     void whereNobodyHasRoomSomebodyStillLeads() {
         free.values().forEach(left -> left.set(FLOOR - 1));
-        Records.await( // until then the lead goes to whoever has not noticed yet
+        Records.await( // until then, leadership moves to any node that has not noticed yet
                 "each knows that it has no room",
                 () -> free.keySet().stream()
                         .noneMatch(

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key of P-256 or SM2 is made at the first start with its line, and never again by itself. */
+/** Tests that a P-256 or SM2 key is generated on the first start with that algorithm, and never regenerated. */
 class FurtherLinesTest {
 
     private static final String ORIGIN = "chancery.test/main";
@@ -51,7 +51,7 @@ class FurtherLinesTest {
         assertThat(file(0)).exists();
     }
 
-    /** A log that is older than the line gets it without ado. */
+    /** An existing log that never used the algorithm gets a key automatically. */
     @Test
     void aLineThatIsNewToALogIsMadeToo() {
         assertThat(start(true)).isEqualTo(start(true));
@@ -64,7 +64,7 @@ class FurtherLinesTest {
             Files.delete(file(voter));
         }
         refused("keys/log.p-256.p12");
-        // also where only log.vkey tells, as in folders of before
+        // also when only log.vkey lists the key, as in older data directories
         Files.delete(data.resolve("log.p-256.current"));
         Files.writeString(data.resolve("log.vkey"), first.text() + "\n");
         refused("keys/log.p-256.p12");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Renewing the group's key wraps it anew and touches nothing that is sealed. */
+/** Tests that rotating the group key rewraps the keys and leaves encrypted data unchanged. */
 @Tag(Suite.CLUSTER)
 class GroupKeyRenewalIT {
 
@@ -56,7 +56,7 @@ class GroupKeyRenewalIT {
         }
     }
 
-    /** Every file of every voter but those of the keys folder. */
+    /** Reads every file of every voter, except those in the keys directory. */
     private SortedMap<Path, byte[]> sealedFiles() throws IOException {
         SortedMap<Path, byte[]> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(data)) {
@@ -100,7 +100,7 @@ class GroupKeyRenewalIT {
         }
     }
 
-    /** It gets another one by itself, which the ledger is to tell all the same. */
+    /** The voter gets a new key automatically, but the ledger must still record the replacement. */
     @Test
     void aVoterThatLostItsOwnKeyIsNamed() throws IOException {
         Records.start(data, 1_000).close();

@@ -24,7 +24,7 @@ import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Appending, stopping and starting voters. */
+/** Tests appends while voters are stopped and restarted. */
 @KeepInFastTier("I1: no append succeeds without a quorum")
 class GroupLifeIT {
 
@@ -70,7 +70,7 @@ class GroupLifeIT {
             assertThat(ledger.status().quorum()).isFalse();
             assertThat(ledger.status().peers())
                     .extracting(Peer::role)
-                    .hasSize(3) // the first one steps down at about this time
+                    .hasSize(3) // voter-1 steps down at about this time
                     .endsWith(Role.UNREACHABLE, Role.UNREACHABLE);
 
             group.start("voter-2");
@@ -112,7 +112,7 @@ class GroupLifeIT {
             assertThatThrownBy(() -> ledger.append(Records.of(UUID.randomUUID()), term - 1))
                     .isInstanceOf(LedgerException.StaleTerm.class);
 
-            // Past the proposer's own check, as after a change of leadership just then: the log refuses it too.
+            // Bypasses the proposer's check, as a concurrent leader change would. The log rejects it too.
             UUID id = UUID.randomUUID();
             VoterSlot slot = group.slot("voter-1");
             Voter voter = slot.required().voter();

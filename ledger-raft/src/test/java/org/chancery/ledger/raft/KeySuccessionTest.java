@@ -11,7 +11,7 @@ import org.chancery.ledger.verify.KeyEvent.Retired;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.Test;
 
-/** Which key signs, as the log's entries say it. */
+/** Tests how the active signing key is derived from the key events in the log. */
 class KeySuccessionTest {
 
     private final VerifierKey first = key(1);

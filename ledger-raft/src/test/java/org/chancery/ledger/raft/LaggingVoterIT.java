@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A voter that has not applied yet what the others have, and what witnesses have cosigned. */
+/** Tests a voter that has not yet applied entries that the others applied and witnesses cosigned. */
 @Tag(Suite.FAULTS)
 class LaggingVoterIT {
 
@@ -31,7 +31,7 @@ class LaggingVoterIT {
         try (LocalGroup group = LocalGroup.start(config, RaftSettings.USUAL, Clock.systemUTC())) {
             Records.appendSurely(group.ledger());
             Records.awaitEqualHeads(group);
-            // What applies the log of a voter waits for whoever holds this.
+            // Holding this lock blocks the voter's apply thread.
             synchronized (group.slot("voter-3").delivery()) {
                 Ledger behind = group.ledger("voter-3");
                 long own = behind.head().size();

@@ -21,7 +21,7 @@ import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What callers were told, and what the log holds, when voters go away in the middle of appends. */
+/** Checks append results against the log's content when voters fail during appends. */
 @KeepInFastTier("I2: acknowledged entries survive the loss of the leader")
 class LeaderLossIT {
 
@@ -56,7 +56,7 @@ class LeaderLossIT {
             AtomicBoolean stop = new AtomicBoolean();
             List<Thread> clients = clients(group.ledger(), 4, stop);
             awaitAcknowledged(20);
-            // Both die without the group being told; their last answers are still fresh.
+            // Both crash without notifying the group, so their last responses still look recent.
             Thread dying = Thread.ofPlatform()
                     .start(() -> group.slot("voter-2").required().close());
             group.slot("voter-3").required().close();
@@ -154,8 +154,8 @@ class LeaderLossIT {
         assertThat(inLog).noneMatch(refused::contains);
         assertThat(unknown)
                 .allMatch(id -> ledger.find(id).isPresent() == inLog.contains(id), "settled by find after a barrier");
-        // Each leaf went to the caller who waited or to the follower, never to both, never to neither.
-        // The barrier's caller may have had to ask twice, after which the follower had it too.
+        // Each leaf was delivered exactly once, to the waiting caller or to the listener. The exception is the barrier:
+        // if its append was retried, the listener may have received it too.
         followed.remove(barrier);
         List<UUID> delivered = new ArrayList<>(followed);
         delivered.addAll(acknowledged);

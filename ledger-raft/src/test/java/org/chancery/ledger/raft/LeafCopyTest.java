@@ -84,7 +84,7 @@ class LeafCopyTest {
         assertThat(follower.head()).isEqualTo(before);
     }
 
-    /** A store that was rewritten with fitting hashes is sound in itself; only another one can tell. */
+    /** A store rewritten with matching hashes is self-consistent. Only comparison with a peer detects it. */
     @Test
     void onTopOfOtherLeavesNothingIsCopied() {
         for (int i = 0; i < 270; i++) {
@@ -110,7 +110,7 @@ class LeafCopyTest {
         assertThatThrownBy(this::copy).cause().hasMessageContaining("first 300 leaves");
     }
 
-    /** The same root, but a record that comes later is known by its id already: no leaf would ever be added. */
+    /** The roots match, but the id of a later record already exists, so the copy could never progress. */
     @Test
     void aPartThatAddsNothingEndsTheCopy() {
         for (int i = 0; i < 270; i++) {

@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
-/** The folder of voters that run: while it is read they replace checkpoints, and delete what a founding needed. */
+/** Copies the directory of running voters, which may replace checkpoints and delete bootstrap files meanwhile. */
 final class LiveFolder {
 
     private LiveFolder() {}
 
-    /** What a crash would leave of it. */
+    /** Copies the directory as a crash would leave it. */
     static void copy(Path from, Path to) throws IOException {
         if (Files.isDirectory(from)) {
             Files.createDirectories(to);
@@ -25,7 +25,7 @@ final class LiveFolder {
             try {
                 Files.copy(from, to, StandardCopyOption.COPY_ATTRIBUTES);
             } catch (NoSuchFileException deletedJustNow) {
-                // as after a crash a moment later
+                // equivalent to a crash a moment later
             }
         }
     }

@@ -21,7 +21,7 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.ledger.Signing;
 import org.chancery.ledger.TrialPorts;
 
-/** Nodes of a cluster, {@code voter-1} and on, that run in this process, each with its own folder. */
+/** In-process cluster nodes, named {@code voter-1} onwards, each with its own directory. */
 final class LocalNodes implements AutoCloseable {
 
     private final String origin;
@@ -35,7 +35,7 @@ final class LocalNodes implements AutoCloseable {
         this.temp = temp;
     }
 
-    /** Founds a cluster of three; none runs yet. */
+    /** Bootstraps a three-node cluster without starting it. */
     static LocalNodes found(String origin, Path temp) {
         return found(origin, temp, node -> new RaftSettings(50));
     }
@@ -50,7 +50,7 @@ final class LocalNodes implements AutoCloseable {
         return nodes;
     }
 
-    /** Prepares a further node, which has yet to be ordered. */
+    /** Prepares an additional node. The membership change must still be approved. */
     Joining join(String node) {
         return Cluster.join(folder(node), ClusterFile.in(folder("voter-1")), "127.0.0.1", TrialPorts.next());
     }
@@ -86,7 +86,7 @@ final class LocalNodes implements AutoCloseable {
         running.remove(node).close();
     }
 
-    /** Those that run, by name; who is taken out is not closed with the others. */
+    /** Returns the running nodes by name. A node removed from the map is not closed with the fixture. */
     Map<String, LocalGroup> running() {
         return running;
     }
@@ -112,7 +112,7 @@ final class LocalNodes implements AutoCloseable {
                 .orElseGet(this::leader);
     }
 
-    /** As whoever leads writes it; another one does if that one dies meanwhile. */
+    /** Appends through the leader, retrying on the next leader if it fails. */
     Committed append(Entry entry) {
         return Records.surely(() -> {
             Ledger leading = ledger(leader());
@@ -120,14 +120,14 @@ final class LocalNodes implements AutoCloseable {
         });
     }
 
-    /** Appends so many records, each through whoever leads by then. */
+    /** Appends this many records, each through the current leader. */
     void append(int records) {
         for (int i = 0; i < records; i++) {
             append(Records.of(UUID.randomUUID()));
         }
     }
 
-    /** A person's key as this node has it; it can tell only while somebody leads. */
+    /** Looks up a subject key on this node. Retries, because the lookup needs a leader. */
     Optional<byte[]> key(String node, String person) {
         return Records.surely(() -> get(node).personKeys().find(person));
     }

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Folders that were lost, whole or in part: a voter gets back what it had, and its vote once it is told. */
+/**
+ * Tests full or partial loss of a voter's directory. The voter recovers its data from its peers, and votes again once
+ * the leader sends it the configuration.
+ */
 @Tag(Suite.FAULTS)
 class LostFolderIT {
 
@@ -28,7 +31,7 @@ class LostFolderIT {
             group.start("voter-3");
             Records.awaitEqualHeads(group);
             Records.awaitEqualKeys(group);
-            // Now its vote counts again, and what it took over carries the group.
+            // The voter votes again, and the quorum now depends on its recovered data.
             group.stop("voter-2");
             Records.appendSurely(group.ledger());
             assertThat(group.personKeys().find("p-1")).contains(key);
@@ -38,7 +41,7 @@ class LostFolderIT {
         }
     }
 
-    /** The leader stays in office and nothing new is appended: it must learn that this voter forgot everything. */
+    /** With no leader change and no new appends, the leader must still detect that the voter lost its state. */
     @Test
     void aVoterWhoseFolderWasLostIsRebuiltUnderAnIdleLeader() throws IOException {
         try (LocalGroup group = Records.start(data, 20)) {
@@ -56,7 +59,7 @@ class LostFolderIT {
         }
     }
 
-    /** The leader remembers this voter's snapshot, and its Raft log begins right after it. */
+    /** The leader remembers this voter's snapshot, and its Raft log starts right after it. */
     @Test
     void aVoterWhoseFolderWasLostWhereTheLeadersLogBeginsIsRebuiltUnderAnIdleLeader() throws IOException {
         try (LocalGroup group = Records.start(data, 1)) {
@@ -77,7 +80,7 @@ class LostFolderIT {
         }
     }
 
-    /** Nobody has written the table of keys to its file yet: that the group has begun shows in the Raft logs only. */
+    /** No voter has persisted the key table yet, so only the Raft logs show that the group exists. */
     @Test
     void aVoterWhoseFolderWasLostMayNotVoteBeforeItIsToldEvenIfNoStateIsDurable() throws IOException {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -86,11 +89,11 @@ class LostFolderIT {
             group.stop("voter-3");
             Files.move(data.resolve("voter-3"), data.resolve("lost-voter-3"));
             group.stop("voter-2");
-            // Stopping wrote it.
+            // The file was written on shutdown.
             Files.delete(group.slot("voter-2").folder().personKeys());
-            // So did a second election, if there was one.
+            // A second election, if any, wrote this one.
             Files.deleteIfExists(group.slot("voter-1").folder().personKeys());
-            // A leader that still were in office would tell it.
+            // An active leader would send voter-3 the configuration.
             Records.await(
                     "no leader",
                     () -> !group.slot("voter-1")

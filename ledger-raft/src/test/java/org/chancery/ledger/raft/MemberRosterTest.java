@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What members make of what the log says of nodes; no Raft runs. */
+/** Tests how members apply membership changes from the log, without running Raft. */
 class MemberRosterTest {
 
     private static final String ORIGIN = "chancery.test/roster";
@@ -39,7 +39,7 @@ class MemberRosterTest {
     private final List<Member> members = new ArrayList<>();
     private String newcomer;
 
-    /** One node's list and keys, as it has them while it runs. */
+    /** The node list and keys of one running node. */
     private record Member(MemberRoster roster, NodeList nodes, SharedKeys keys) {
         static Member of(Path data) {
             QuorumConfig config = new QuorumConfig(ORIGIN, data, List.of(), Duration.ZERO, 0);
@@ -131,7 +131,7 @@ class MemberRosterTest {
         assertThat(Cluster.isLogOnly(temp.resolve("node-3"))).isFalse();
     }
 
-    /** Raft hands an entry over again after a crash, and a leader that is asked twice may write it twice. */
+    /** Raft redelivers entries after a crash, and a leader may append a retried request twice. */
     @Test
     void anOrderIsFollowedOnce() {
         Map<String, Object> told = Orders.signed(at(1), at(2), newcomer);
@@ -157,7 +157,7 @@ class MemberRosterTest {
         assertUnchanged();
     }
 
-    /** A member that is in other hands may write into the log what it likes: it has its own key alone. */
+    /** A compromised member can append anything, but can sign only with its own key. */
     @Test
     void aMemberCannotSignForAnotherOne() {
         NodeOrder order = new NodeOrder(0, List.of(newcomer));
@@ -188,7 +188,7 @@ class MemberRosterTest {
         assertThat(at(1).number()).isOne();
     }
 
-    /** What was signed for one proposal does not confirm another one of the same text. */
+    /** A confirmation of one proposal is not valid for another proposal with the same text. */
     @Test
     void aConfirmationCountsForOneProposalOnly() {
         NodeOrder order = new NodeOrder(0, List.of(newcomer));
@@ -213,7 +213,7 @@ class MemberRosterTest {
         assertThatThrownBy(() -> Member.of(temp.resolve("node-3"))).hasMessageContaining("was removed");
     }
 
-    /** A leader could leave the key out, so that who is gone goes on reading. */
+    /** A leader could omit the new key so that the removed node can still decrypt new records. */
     @Test
     void nobodyIsRemovedWithoutANewKeyForThoseWhoStay() {
         Map<String, Object> told = new TreeMap<>(Orders.signed(at(1), at(2), "remove voter-3"));
@@ -224,7 +224,7 @@ class MemberRosterTest {
         assertUnchanged();
     }
 
-    /** It would end every node that applies it, at each start anew. */
+    /** Such a change would otherwise crash every node that applies it, on every start. */
     @Test
     void anOrderWhoseKeysCannotBeReadIsNotFollowed() {
         Map<String, Object> told = new TreeMap<>(Orders.signed(at(1), at(2), "remove voter-3"));
@@ -235,7 +235,7 @@ class MemberRosterTest {
         assertUnchanged();
     }
 
-    /** Until the others have agreed on it, it is needed; afterwards nobody answers it. */
+    /** The removed node is needed until the new configuration is committed, and is rejected afterwards. */
     @Test
     void whoWasRemovedIsLetInOnlyAsLongAsItVotes() {
         NodeList nodes = members.get(0).nodes();
@@ -246,7 +246,7 @@ class MemberRosterTest {
         assertThat(nodes.members()).hasSize(2);
     }
 
-    /** The node that is replaced may be the one that leads, and has to bring the new one there. */
+    /** The replaced node may be the leader, which must bring the new node up to date. */
     @Test
     void aNewNodeLetsInTheOneThatItReplacesUntilItVotes() {
         read(Orders.signed(at(1), at(2), newcomer, "remove voter-3"));
@@ -257,14 +257,14 @@ class MemberRosterTest {
         assertThat(asTheNewNodeHasIt.members()).hasSize(3);
     }
 
-    /** Between a node's start and Raft's word on who votes, somebody who left long ago could come back. */
+    /** A long-removed node could otherwise connect after startup, before Raft reports the voters. */
     @Test
     void whoWasReplacedIsNotLetInByANodeThatHasJustStarted() {
         read(Orders.signed(at(1), at(2), newcomer, "remove voter-3"));
         assertThat(Member.of(temp.resolve("node-2")).nodes().members()).hasSize(3);
     }
 
-    /** A leader in other hands needs no order to have the Raft group vote otherwise; the others leave it then. */
+    /** A compromised leader can change the Raft configuration without approval. The other voters then stop. */
     @Test
     void votesThatNobodyOrderedEndAVoter() {
         MemberRoster here = members.get(0).roster();
@@ -297,7 +297,7 @@ class MemberRosterTest {
         assertObjection("unreadable", "upgrade 2", "remove voter-1");
         assertObjection("taken", newcomer.replace("voter-4", "voter-3"));
         assertObjection("taken", newcomer.replace("7004", "7003"));
-        assertObjection("no-quorum", newcomer); // the others do not run
+        assertObjection("no-quorum", newcomer); // the other nodes are not running
         assertThat(at(1).objection(new NodeOrder(7, List.of(newcomer))))
                 .hasValueSatisfying(against -> assertThat(against.code()).isEqualTo("stale"));
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Who may talk to the voters of a machine, and what a group does that lost its keys. */
+/** Tests authentication between local voters, and the behaviour of a group that lost its keys. */
 @Tag(Suite.CLUSTER)
 class MemberTlsIT {
 
@@ -41,7 +41,7 @@ class MemberTlsIT {
     @TempDir
     Path elsewhere;
 
-    /** Any account of the machine can open a connection to a loopback port. */
+    /** Any local user account can connect to a loopback port. */
     @Test
     void aStrangerIsNotAnswered() throws IOException {
         Logger log = (Logger) LoggerFactory.getLogger(MemberTls.class);
@@ -72,7 +72,7 @@ class MemberTlsIT {
                 .anyMatch(line -> line.startsWith("Rejected a connection from outside this group"));
     }
 
-    /** One member in other hands would end the whole group by it. */
+    /** Otherwise a single compromised member could destroy the whole group. */
     @Test
     void aMemberCannotHaveAnotherOneLeaveOrVoteOtherwise() throws IOException {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -145,7 +145,7 @@ class MemberTlsIT {
         }
     }
 
-    /** Asks voter-2 for the table of person keys as a peer that lost it would. */
+    /** Requests the subject key table from voter-2, as a recovering peer would. */
     private static String personKeys(LocalGroup group, Parameters tls) throws IOException {
         ByteString wholeTable = ByteString.copyFrom(
                 ByteBuffer.allocate(PersonKeyCopy.REQUEST_BYTES).putLong(0, -1));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a change of a key was broken off, and which key the next attempt goes on with. */
+/** Tests which key is used when an interrupted key change is retried. */
 class NewKeyTest {
 
     private static final String ORIGIN = "chancery.test/main";
@@ -88,7 +88,7 @@ class NewKeyTest {
                 .hasMessageContaining("Repeat that command first");
     }
 
-    /** A change to a token that came to nothing does not name the file of the next one. */
+    /** An abandoned change to a token key does not determine the next key's file name. */
     @Test
     void whatWasToLieInATokenIsGivenUpForAFile() {
         KeyFiles.Next token = files.begin(voter, KeyFiles.inToken("label"), present);
@@ -123,7 +123,7 @@ class NewKeyTest {
         assertThat(inFile(LOST).next().before()).isEqualTo(present);
     }
 
-    /** As a crash leaves it, step by step: whatever signs when the node starts, an entry tells of it. */
+    /** Simulates a crash after each step. A node may start only with a key that an entry has announced. */
     @Test
     void aNodeStartsUnderNoKeyOfWhichNoEntryTells() throws IOException {
         KeyFiles main = KeyFiles.main(data);
@@ -132,7 +132,7 @@ class NewKeyTest {
         KeyChange.requireAnnounced(data);
         KeyFiles.Next next = main.begin(voter, main.fresh(), main.present());
         LogKey second = LogKey.open(voter.logKey(next.file()), ORIGIN);
-        KeyChange.requireAnnounced(data); // the first one signs
+        KeyChange.requireAnnounced(data); // the first key is still active
         main.history(told(first, new KeyEvent.Compromised(first.verifierKey(), Instant.EPOCH)));
         assertThatThrownBy(() -> KeyChange.requireAnnounced(data))
                 .as("it was stolen, as an entry says")
@@ -151,7 +151,7 @@ class NewKeyTest {
         KeyChange.requireAnnounced(data);
     }
 
-    /** The policy that names the log's key never runs ahead of the key. */
+    /** The witness policy is never updated to the new key before that key is active. */
     @Test
     void thePolicyFollowsTheKey() throws IOException {
         KeyFiles main = KeyFiles.main(data);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a crash can leave of a batch of entries, and what it cannot; Ratis itself reads what is left. */
+/** Tests distinguishing torn writes from other corruption. Ratis itself reads the repaired segment. */
 class OpenSegmentTest {
 
     private static final int SECTOR = 512;
@@ -74,7 +74,7 @@ class OpenSegmentTest {
                 .isEqualTo(frame.size() - entry.getSerializedSize());
     }
 
-    /** As it stands in the file, with the zeros that Ratis fills it with beforehand. */
+    /** Returns the file content, including the zeros that Ratis preallocates. */
     private byte[] padded() {
         byte[] bytes = log.toByteArray();
         return Arrays.copyOf(bytes, (bytes.length / PREALLOCATED + 1) * PREALLOCATED);
@@ -122,7 +122,7 @@ class OpenSegmentTest {
         }
     }
 
-    /** A loss of power: which of the sectors reached the disk, and in which order, is left to the device. */
+    /** On power loss, the device may have written any subset of the sectors, in any order. */
     @Test
     void aBatchOfWhichAnySectorsAreMissingIsCutBehindItsLastSoundEntryInARow() throws IOException {
         int begin = log.size();
@@ -164,7 +164,7 @@ class OpenSegmentTest {
         OpenSegment.cutTorn(current.resolve("none"));
     }
 
-    /** No crash flips a bit of what was written, and the last entry may well be acknowledged. */
+    /** A crash never flips a written bit, and the last entry may already be acknowledged. */
     @Test
     void everyFlippedBitIsRefusedInTheLastEntryToo() throws IOException {
         int last = log.size();
@@ -178,7 +178,7 @@ class OpenSegmentTest {
         }
     }
 
-    /** A length that leads behind what was written makes a whole entry look like one that was cut. */
+    /** A length that points past the written data makes a complete entry look truncated. */
     @Test
     void everyFlippedBitOfTheLastEntrysLengthIsRefused() throws IOException {
         int last = log.size();
@@ -223,7 +223,7 @@ class OpenSegmentTest {
         }
     }
 
-    /** The log of a real voter, torn at each sector of its last entry, in the place where its group's others have it. */
+    /** Tears the last entry of a real voter's Raft log, while the other voters still have that entry. */
     @Test
     @Tag(Suite.FAULTS)
     void aTornEntryThatTheOthersAcknowledgedIsFetchedAgain() throws IOException {
@@ -242,7 +242,7 @@ class OpenSegmentTest {
                     group.ledger().append(last, group.ledger().writableTerm().orElse(0L)));
             Records.awaitEqualHeads(group);
         }
-        // The store is not synced with each entry: here it has not got the last one.
+        // The store is not synced after each entry; simulate the loss of the last one.
         RaftLogFiles.delete(voter.store());
         copy(before, voter.store());
         file = openSegment(voter);

@@ -11,12 +11,12 @@ import org.chancery.ledger.NodeOrder;
 import org.chancery.ledger.Roster;
 import org.chancery.ledger.Voucher;
 
-/** Orders about nodes as the log has them. */
+/** Builds ledger entries for membership changes and other single transitions. */
 final class Orders {
 
     private Orders() {}
 
-    /** Proposed at one member, confirmed at another, by two persons. */
+    /** Returns a change proposed and confirmed by two different users on two different members. */
     static Map<String, Object> signed(Roster one, Roster other, String... changes) {
         NodeOrder order = new NodeOrder(one.number(), List.of(changes));
         Voucher proposed = one.propose(order, "p-1");

@@ -12,7 +12,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
-/** Changes of the person keys as they stand in the Raft log. */
+/** Tests the encoding of subject key changes in the Raft log. */
 class PersonKeyChangeTest {
 
     private static final byte[] FIRST = new byte[32];

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key that is erased while a voter copies the table part by part is in no copy that begins or ends after it. */
+/** Tests that a key erased during a chunked table transfer is in no copy that starts or ends afterwards. */
 class PersonKeyMachineTest {
 
     private static final ByteString PEER = ByteString.copyFromUtf8("voter-1");
@@ -37,7 +37,7 @@ class PersonKeyMachineTest {
     private ByteString othersTable = ByteString.EMPTY;
     private long index;
 
-    /** With more keys than one part of a copy holds. */
+    /** Creates more keys than fit in one chunk. */
     @BeforeEach
     void fill() {
         VoterFolder own = new VoterFolder(folder);
@@ -76,7 +76,7 @@ class PersonKeyMachineTest {
         return machine.query(Message.valueOf(request)).join().getContent();
     }
 
-    /** Copies from the machine; something happens there after the first of the parts. */
+    /** Copies the table from the state machine, running the callback after the first chunk. */
     private PersonKeyTable copied(Runnable afterTheFirstPart) throws IOException {
         int[] asked = {0};
         PersonKeyTable copy = PersonKeyCopy.from(
@@ -105,7 +105,7 @@ class PersonKeyMachineTest {
         PersonKeyTable others = PersonKeyTable.decode(machine.table().encode());
         others.apply(new PersonKeyChange.Erase(ERASED), TermIndex.valueOf(2, index + 10));
         byte[] table = others.encode();
-        // One part: its Raft index, the whole length, all of the bytes.
+        // A single chunk: Raft index, total length, then all bytes.
         othersTable = ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + table.length)
                 .putLong(index + 10)
                 .putLong(table.length)

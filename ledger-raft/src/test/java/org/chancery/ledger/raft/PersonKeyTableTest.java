@@ -67,7 +67,7 @@ class PersonKeyTableTest {
         }
     }
 
-    /** Whoever can write the digest anew can write what he likes, but our own mistakes end here. */
+    /** This guards against our own bugs. An attacker who can recompute the digest can write anything. */
     @Test
     void aKeyOfAnotherLengthIsRefusedUnderAFittingDigestToo() throws Exception {
         byte[] sound = table.encode();
@@ -115,7 +115,7 @@ class PersonKeyTableTest {
                 .isInstanceOf(LedgerException.DamagedStore.class);
     }
 
-    /** Ratis closes a group for ever whose snapshot fails in any way but this. */
+    /** Ratis permanently closes a group whose snapshot fails with anything but an IOException. */
     @Test
     void aFileThatCannotBeWrittenIsAnErrorThatRaftSurvives() throws IOException {
         VoterFolder folder = new VoterFolder(root);

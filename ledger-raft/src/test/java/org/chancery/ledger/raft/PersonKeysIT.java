@@ -184,7 +184,7 @@ class PersonKeysIT {
         }
     }
 
-    /** A busy member may not have answered yet; asking again erases nothing twice. */
+    /** Retries because a busy member may not have responded yet. Erasure is idempotent. */
     private static void awaitErased(PersonKeys keys, String person, List<String> stillHeldBy) {
         Records.await(
                 "who may still hold it: " + stillHeldBy,

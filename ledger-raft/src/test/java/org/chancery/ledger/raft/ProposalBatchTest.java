@@ -12,7 +12,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.chancery.ledger.Entry;
 import org.junit.jupiter.api.Test;
 
-/** What a Raft entry carries. */
+/** Tests the encoding of proposals in a Raft entry. */
 class ProposalBatchTest {
 
     private final Random random = new Random(3);

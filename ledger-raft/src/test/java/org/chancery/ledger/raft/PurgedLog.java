@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/** Raft logs of a group that begin where what a stopped voter has of them ends, or later. */
+/** Purges a group's Raft logs so that they start at or after the end of a stopped voter's log. */
 final class PurgedLog {
 
     private PurgedLog() {}
 
-    /** A new term closes the segments, the next snapshots purge them. {@code voter-3} takes no part. */
+    /** A new term closes the segments, and later snapshots purge them. {@code voter-3} is not involved. */
     static void byRestartingTheOthers(Path data, LocalGroup group, int before) {
         Records.appendSurely(group.ledger(), before);
         group.stop("voter-2");
@@ -21,7 +21,7 @@ final class PurgedLog {
         Records.await("purged", () -> first(data, "voter-1") > 50);
     }
 
-    /** The first entry that a voter still has, of the log that was purged furthest. */
+    /** Returns the first retained index of the voter's most purged Raft log. */
     static long first(Path data, String voter) {
         try (Stream<Path> groups = Files.list(data.resolve(voter).resolve("raft"))) {
             return groups.mapToLong(group ->

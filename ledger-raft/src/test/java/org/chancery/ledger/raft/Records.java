@@ -18,10 +18,10 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.PersonKeys;
 import org.chancery.ledger.QuorumConfig;
 
-/** Records and groups for tests. */
+/** Creates records and voter groups for tests, and retries or awaits their operations. */
 final class Records {
 
-    /** What is to happen soon happens sooner by far; the machine may be busy with something else. */
+    /** Far longer than normally needed, because the machine may be under load. */
     private static final Duration AT_MOST = Duration.ofSeconds(60);
 
     private Records() {}
@@ -33,13 +33,13 @@ final class Records {
                 ("sealed " + id).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Appends one record in the current term, again until it is there, as a barrier does. */
+    /** Appends one record in the current term, retrying until it is committed, like a barrier. */
     static Committed appendSurely(Ledger ledger) {
         Entry entry = of(UUID.randomUUID());
         return surely(() -> ledger.append(entry, ledger.writableTerm().orElse(0L)));
     }
 
-    /** Appends so many records, one after the other. */
+    /** Appends this many records sequentially. */
     static void appendSurely(Ledger ledger, int records) {
         for (int i = 0; i < records; i++) {
             appendSurely(ledger);
@@ -50,7 +50,7 @@ final class Records {
         return surely(() -> keys.create(person));
     }
 
-    /** Does again what may be done again, as long as the group says that it cannot just now. */
+    /** Retries an idempotent action on ledger errors until the timeout. */
     static <T> T surely(Supplier<T> act) {
         long until = System.nanoTime() + AT_MOST.toNanos();
         while (true) {
@@ -65,7 +65,7 @@ final class Records {
         }
     }
 
-    /** The term in which the ledger can be appended to, once there is one. */
+    /** Waits until the ledger is writable and returns its term. */
     static long awaitTerm(Ledger ledger) {
         await("a leader", () -> ledger.writableTerm().isPresent());
         return ledger.writableTerm().orElseGet(() -> awaitTerm(ledger));
@@ -103,7 +103,7 @@ final class Records {
                                 .equals(group.ledger("voter-3").head()));
     }
 
-    /** Every voter knows the group of person keys and has applied what its leader has. */
+    /** Waits until all voters have joined the subject key group and applied the same entries. */
     static void awaitEqualKeys(LocalGroup group) {
         await(
                 "equal person keys",

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes come and go while others write. All run in this process, each with its own folder. */
+/** Tests adding and removing nodes under write load. They run in one process, in separate directories. */
 @Tag(Suite.CLUSTER)
 class ReshapedClusterIT {
 
@@ -67,7 +67,7 @@ class ReshapedClusterIT {
                     nodes.append(Records.of(UUID.randomUUID()));
                     written.incrementAndGet();
                 } catch (RuntimeException leaving) {
-                    continue; // whoever led was taken out of the map
+                    continue; // the leader was removed from the map
                 }
             }
         });
@@ -103,14 +103,14 @@ class ReshapedClusterIT {
                             .resolve("cn-2027.csv"),
                     "# year: 2027");
         }
-        nodes.append(120); // past a snapshot: Raft's log alone does not bring it up
+        nodes.append(120); // triggers a snapshot, so the new node cannot catch up from the Raft log alone
         write();
         Joining joining = nodes.join("voter-4");
         assertThat(joining.await(Duration.ofSeconds(2)))
                 .as("before it was ordered")
                 .isFalse();
         order(joining.change());
-        // A repeated command may be given a list that names the node already.
+        // A retried join may be given a node list that already includes the node.
         Joining repeated =
                 Cluster.join(nodes.folder("voter-4"), ClusterFile.in(nodes.folder("voter-1")), "127.0.0.1", 1);
         assertThat(repeated.fingerprint()).isEqualTo(joining.fingerprint());
@@ -129,7 +129,7 @@ class ReshapedClusterIT {
                         .voter()
                         .membership()
                         .ledgerGroup());
-        Records.await( // written when the change is applied, a moment after it is agreed on
+        Records.await( // written when the change is applied, shortly after it is committed
                 "what it knows before Raft runs again",
                 () -> RaftLogFiles.voting(raft).size() == 4);
         assertThat(nodes.key("voter-4", "p-1")).contains(key);
@@ -137,7 +137,7 @@ class ReshapedClusterIT {
                 .isEqualTo(nodes.get("voter-1").verifierKey());
 
         String leaving = nodes.leader();
-        String staying = leaving.equals("voter-4") ? "voter-1" : "voter-4"; // it may have won an election by now
+        String staying = leaving.equals("voter-4") ? "voter-1" : "voter-4"; // voter-4 may have won an election by now
         order("remove " + leaving);
         LocalGroup removed = nodes.running().remove(leaving);
         awaitVoting(nodes.running().keySet().toArray(String[]::new));
@@ -165,7 +165,7 @@ class ReshapedClusterIT {
         }
     }
 
-    /** It brings its successor everything, though the successor's list names it no more, and then gives the lead away. */
+    /** The leader updates its replacement, whose node list no longer includes it, then transfers leadership. */
     @Test
     void theLeaderItselfIsReplaced() {
         Joining joining = nodes.join("voter-4");
@@ -186,7 +186,7 @@ class ReshapedClusterIT {
         nodes.awaitEqualHeads();
     }
 
-    /** What is left to do stands in the list of nodes, not in the head of whoever led. */
+    /** The pending change is stored in the node list, not only in the old leader's memory. */
     @Test
     void theNextLeaderCompletesWhatTheLastOneBegan() {
         Joining joining = nodes.join("voter-4");
@@ -197,7 +197,7 @@ class ReshapedClusterIT {
                 .orElseThrow();
         order(joining.change(), "remove " + replaced);
         nodes.awaitEqualHeads();
-        nodes.running().remove(first).close(); // the new one is not there yet, so the change is under way
+        nodes.running().remove(first).close(); // the new node has not started, so the change is still in progress
         assertThat(nodes.leader()).isNotEqualTo(first);
         assertThat(joining.await(Duration.ofSeconds(60))).isTrue();
         nodes.start("voter-4");
@@ -210,7 +210,7 @@ class ReshapedClusterIT {
         nodes.awaitEqualHeads();
     }
 
-    /** As during an upgrade: what one node writes, another one could not read yet. */
+    /** Simulates a rolling upgrade, in which some nodes cannot yet read the newer node's format. */
     @Test
     void aNewerNodeDoesNotLeadBeforeAllReadWhatItWrites() {
         String newer = nodes.leader();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The ledgers of shards, on one machine and in a cluster. */
+/** Tests shard ledgers on a single machine and in a cluster. */
 @Tag(Suite.CLUSTER)
 class ShardLedgersIT {
 
@@ -60,7 +60,7 @@ class ShardLedgersIT {
             assertThat(east.members()).isEmpty();
             assertThat(temp.resolve("data/sealing.policy")).content().contains("log " + ORIGIN);
 
-            group.stop("voter-1"); // so its last checkpoints are on the disk
+            group.stop("voter-1"); // persists its latest checkpoints
             assertThat(east.status().head().size()).isOne();
             assertThatThrownBy(() -> group.ledger("voter-2").sides().toldOfShard("west"))
                     .isInstanceOf(LedgerException.NoQuorum.class)
@@ -207,7 +207,7 @@ class ShardLedgersIT {
         return shard(shard, node).members().orElseThrow();
     }
 
-    /** Until it can append, and the first node says so. */
+    /** Waits until the node can append and voter-1 reports it as the leader. */
     private void awaitLeader(TrialShard shard, String node) {
         Records.await(node + " to lead " + shard.name(), () -> {
             LedgerStatus seen = shard(shard, "voter-1").status();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many who append at the same time share Raft entries, and each gets the answer of its own record. */
+/** Tests that concurrent appends share Raft entries, and that each caller gets its own result. */
 @Tag(Suite.CLUSTER)
 class SharedEntriesIT {
 
@@ -71,7 +71,7 @@ class SharedEntriesIT {
         return group.slot("voter-1").required().voter().store().lastApplied().index();
     }
 
-    /** An interrupt is somebody who gives up: of this record, not of the next. */
+    /** An interrupt cancels only the current append, not the next one. */
     private void append(Ledger ledger) {
         for (int i = 0; i < EACH; i++) {
             UUID id = UUID.randomUUID();

@@ -11,7 +11,7 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.verify.Rfc6962;
 import org.junit.jupiter.api.Test;
 
-/** What strangers are shown while witnesses are quick, slow, late or gone. */
+/** Tests which checkpoint is published when witnesses are fast, slow, late or unavailable. */
 class ShownCheckpointTest {
 
     private static final Instant START = Instant.parse("2026-11-24T01:00:00Z");
@@ -35,7 +35,7 @@ class ShownCheckpointTest {
     void itNeverGoesBackToFewerEntries() {
         assertThat(shown.of(bare(5, 0), cosigned(5, 0), 5))
                 .isEqualTo(cosigned(5, 0).get());
-        // Nothing for a while; then entries come faster than witnesses cosign them.
+        // After an idle period, entries arrive faster than witnesses cosign them.
         assertThat(shown.of(bare(9, 20), cosigned(5, 0), 9)).isEqualTo(bare(9, 20));
         assertThat(shown.of(bare(9, 20), cosigned(6, 19), 9))
                 .as("the round for the first of them ends")

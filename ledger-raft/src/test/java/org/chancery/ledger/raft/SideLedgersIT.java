@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ledgers beside the main one, on three voters of one process. */
+/** Tests side ledgers on three voters in one process. */
 @Tag(Suite.CLUSTER)
 class SideLedgersIT {
 
@@ -56,7 +56,7 @@ class SideLedgersIT {
         return group.ledger(voter).sides().ledger(NAME).orElseThrow();
     }
 
-    /** Adds one and gives it as the first voter sees it. */
+    /** Adds a side ledger and returns the first voter's view of it. */
     private static Ledger add(LocalGroup group) {
         Ledger main = group.ledger();
         Map<String, Object> told = Records.surely(() -> main.sides().told(NAME));
@@ -64,7 +64,7 @@ class SideLedgersIT {
         return side(group, "voter-1");
     }
 
-    /** Once this voter has followed the anchor before. */
+    /** Anchors the side ledger's head, once this voter has processed the previous anchor. */
     private static void anchor(Ledger main) {
         Head head = main.sides().ledger(NAME).orElseThrow().head();
         Records.await(
@@ -114,7 +114,7 @@ class SideLedgersIT {
         }
     }
 
-    /** It acknowledged entries of the side ledger and forgot them: it must not found the group once more. */
+    /** The voter lost side ledger entries that it had acknowledged, so it must not bootstrap the group again. */
     @Test
     void aVoterWhoseFolderWasLostGetsItBack() throws IOException {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -145,7 +145,7 @@ class SideLedgersIT {
         }
     }
 
-    /** Only the file that tells how far it follows the main ledger knows that this voter ever voted there. */
+    /** Only the file that tracks progress in the main ledger shows that this voter ever voted in the group. */
     @Test
     void aVoterThatLostASideLedgerWithItsVotesDoesNotFoundItAgain() throws IOException {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -155,14 +155,14 @@ class SideLedgersIT {
             SideFolder folder = new SideFolder(group.slot("voter-3").folder(), NAME);
             Files.move(folder.store().getParent(), data.resolve("lost-side"));
             Files.move(raft("voter-3"), data.resolve("lost-votes"));
-            folder.found(VOTERS); // as if it had been lost before the group had a leader
+            folder.found(VOTERS); // simulates a loss before the group had a leader
             group.start("voter-3");
             awaitEqualSides(group);
             assertThat(folder.founders()).isEmpty();
         }
     }
 
-    /** Raft's folder of the side ledger's group. */
+    /** Returns the Raft directory of the side ledger's group. */
     private Path raft(String voter) {
         return new GroupMemory(
                         new VoterFolder(data.resolve(voter)),
@@ -171,7 +171,7 @@ class SideLedgersIT {
                 .getParent();
     }
 
-    /** The whole node ended when Raft had made its folders, and before anybody had led the group. */
+    /** The node crashed after Raft created its directories, but before the group's first election. */
     @Test
     void oneThatNobodyHasLedYetBeginsAfterARestart() throws IOException {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -196,7 +196,7 @@ class SideLedgersIT {
         }
     }
 
-    /** Whoever leads may write what it likes, and each voter reads it again at each start. */
+    /** A leader can append arbitrary entries, and every voter rereads them on every start. */
     @Test
     void whatNoGroupCouldBeginWithIsNotFollowed() {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -261,7 +261,7 @@ class SideLedgersIT {
         }
     }
 
-    /** Whoever leads may write what it likes into the main ledger; the others have copies of their own. */
+    /** A leader can append a false anchor, but the other voters check it against their own replicas. */
     @Test
     void aFalseAnchorIsNamedByEveryMemberAndProvesNothingHere() {
         try (LocalGroup group = Records.start(data, 1_000)) {
@@ -286,7 +286,7 @@ class SideLedgersIT {
     }
 
     private static Stream<Standing> standings(LocalGroup group) {
-        VOTERS.forEach(voter -> side(group, voter)); // a majority may go on before the third has begun
+        VOTERS.forEach(voter -> side(group, voter)); // a majority may proceed before the third voter has started
         return VOTERS.stream().map(voter -> group.ledger(voter).sides().all().get(NAME));
     }
 
@@ -307,7 +307,7 @@ class SideLedgersIT {
                                 .isPresent()));
     }
 
-    /** The newest anchor was not yet known to be read when the voters ended: the next one goes on from it all the same. */
+    /** The voters crash before the latest anchor is marked as processed. The next anchor must still extend it. */
     @Test
     void anchorsGoOnFromEachOtherAcrossACrash() throws IOException {
         Path copy = data.resolve("copy");
@@ -344,7 +344,7 @@ class SideLedgersIT {
             List<Entry> entries = Stream.generate(() -> Records.of(UUID.randomUUID()))
                     .limit(2 * Ledger.MAX_UNDER_WAY + 500)
                     .toList();
-            for (int time = 1; time <= 2; time++) { // whoever does not know what became of them repeats the call
+            for (int time = 1; time <= 2; time++) { // a caller retries when the outcome is unknown
                 List<Committed> committed = Records.surely(
                         () -> readings.append(entries, readings.writableTerm().orElse(0L)));
                 assertThat(committed)

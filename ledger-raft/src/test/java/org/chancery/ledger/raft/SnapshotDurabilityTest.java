@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Raft may purge its log up to the latest snapshot that the state machine reports. However that snapshot came about,
- * every leaf in it must therefore survive a power loss (invariant I2).
+ * Raft may purge its log up to the latest snapshot that the state machine reports. Every leaf in that snapshot must
+ * therefore survive a power loss, however the snapshot was created (invariant I2).
  */
 class SnapshotDurabilityTest {
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first node leads. The others draw their time-outs from a week: an election among them was not begun by one. */
+/**
+ * The first node leads. The others' election timeouts range up to a week, so any election among them is due to fast
+ * failover.
+ */
 @Tag(Suite.CLUSTER)
 class SuccessionIT {
 
@@ -57,7 +60,7 @@ class SuccessionIT {
         assertThat(nodes.key(next, "p-1")).isPresent();
     }
 
-    /** Or a firewall between two nodes would depose one leader after the other. */
+    /** Otherwise a firewall between two nodes would force one leader change after another. */
     @Test
     void nobodyStandsWhoIsAloneInFindingItGone() throws InterruptedException {
         start();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Ports of voters that somebody else has taken. */
+/** Tests voters whose ports are already in use. */
 @Tag(Suite.FAULTS)
 class TakenPortIT {
 

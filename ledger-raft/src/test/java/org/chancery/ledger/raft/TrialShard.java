@@ -20,7 +20,7 @@ import org.chancery.ledger.verify.Verdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 
-/** A shard with which tests do what an engine would: each of its entries is a case that has ended. */
+/** Drives a shard in place of an engine. Each entry represents a completed case. */
 record TrialShard(String name) {
 
     Entry added(Ledger main) {
@@ -60,7 +60,7 @@ record TrialShard(String name) {
                 "verdict":"FOLLOWED","version":1}""".formatted(leaf, origin, head.root().base64(), head.size()));
     }
 
-    /** Appends a case, and waits until it is sealed. */
+    /** Appends a case and waits until it is certified. */
     static void seal(Ledger shard) {
         UUID id = UUID.randomUUID();
         String name = "case-" + shard.head().size();
@@ -72,7 +72,7 @@ record TrialShard(String name) {
         Records.await("its seal", () -> shard.witnesses().sealing(name, leaf).isSealed());
     }
 
-    /** Until a receipt holds for whoever has this key of the main ledger and the node's policy. */
+    /** Waits until a receipt verifies with this main ledger key and the node's witness policy. */
     static void awaitWitnessed(Ledger shard, String key, Path data) throws IOException, MalformedTextException {
         ReceiptVerifier stranger = new ReceiptVerifier(
                 List.of(VerifierKey.parse(key)),

@@ -53,7 +53,7 @@ class VoterLedgerContractIT extends VerifiableLedgerContractTest {
     @Override
     protected void commitElsewhere(Entry entry) throws IOException {
         VoterSlot slot = group.slot("voter-1");
-        // A leader only proposes what a caller asked for, so act as one who has given up waiting.
+        // A leader proposes only entries that a caller requested, so simulate a caller that timed out.
         slot.delivery()
                 .await(entry.id(), new AtomicBoolean())
                 .refuse(new LedgerException.UnknownOutcome(entry.id(), null));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Certificates of cases: what seals a case, and what a stranger is told offline. */
+/** Tests when certificates certify a case, and the output of offline verification. */
 class CaseCertificateTest {
 
     private static final String ORIGIN = "log.example/main";
@@ -110,7 +110,7 @@ class CaseCertificateTest {
         assertThat(policy.on("other", 9, List.of(first)).signatures()).isEmpty();
         String elsewhere = json("followed", 10, 9).replace(ORIGIN, "log.example/other");
         assertThat(on(9, first, sign(audit, NOON, elsewhere)).isSealed()).isFalse();
-        // who signed before and finds a deviation now does not count any more
+        // a witness that signed earlier but now reports a deviation no longer counts
         assertThat(on(
                                 9,
                                 first,
@@ -169,7 +169,7 @@ class CaseCertificateTest {
         }
     }
 
-    /** As many findings as a file can hold are compared in the time that it takes to read them. */
+    /** Matching the most findings that a file can hold takes about as long as reading them. */
     @Test
     void aFileFullOfRecordingsIsDecidedAtOnce() throws Exception {
         SealPolicy one = new SealPolicy(policy.origin(), policy.judges(), 1);
@@ -239,7 +239,7 @@ class CaseCertificateTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** One of two would do; but the other one saw a deviation. */
+    /** The policy needs only one of two witnesses, but the other one reported a deviation. */
     @Test
     void whoSawADeviationIsNotOutvoted() throws Exception {
         SealPolicy one = new SealPolicy(policy.origin(), policy.judges(), 1);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code verify} says of the findings in a certificate: names where they are known, what was signed otherwise. */
+/** Tests how {@code verify} prints certificate findings: with display names if known, otherwise as signed. */
 class CertificateWordsTest {
 
     private static final String MODEL = """
@@ -102,7 +102,7 @@ class CertificateWordsTest {
                 .contains("by someone not named here, although it was assigned to someone else.");
     }
 
-    /** Our words are said only where they say what was signed. */
+    /** A localised message is used only if it is equivalent to the signed text. */
     @Test
     void whatWasSignedStandsWhereOurWordsWouldSayOtherwise() throws Exception {
         for (String code : List.of("other-department", "a-code-of-tomorrow")) {
@@ -125,7 +125,7 @@ class CertificateWordsTest {
                 .doesNotContain("DEVIATED", "certif");
     }
 
-    /** Officers and findings that a sentence is about have names too; what was signed is not changed by that. */
+    /** Officers and findings mentioned in a message also get display names. The signed text is unchanged. */
     @Test
     void whoRecordedWhatIsToldInWords() throws Exception {
         String recorded =

@@ -6,7 +6,7 @@ import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.util.Arrays;
 
-/** A witness with a fresh key that cosigns whatever it is given. */
+/** A witness with a new key that cosigns any input. */
 final class Cosigner {
 
     private final KeyPair pair;
@@ -22,7 +22,7 @@ final class Cosigner {
         return key;
     }
 
-    /** A receipt or note with this witness's line behind its others. */
+    /** Appends this witness's signature line to a receipt or note. */
     String cosign(String text, long seconds) throws Exception {
         return text + line(text, seconds);
     }
@@ -31,7 +31,7 @@ final class Cosigner {
         return claiming(text, seconds, seconds);
     }
 
-    /** A line that says another time than the one that was signed. */
+    /** Returns a signature line whose stated time may differ from the signed time. */
     String claiming(String text, long claimed, long seconds) throws Exception {
         int note = text.lastIndexOf("\n\n", text.lastIndexOf("\n\n") - 1);
         SignedNote checkpoint = SignedNote.parse(note < 0 ? text : text.substring(note + 2));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The forger at statements of lawfulness and their lists: has everything but the key. */
+/** Tests conformance statements and finding lists forged by an attacker who has everything but the key. */
 class ForgedStatementsTest {
 
     private static final int FLIPS = 200;
@@ -148,7 +148,7 @@ class ForgedStatementsTest {
         refused("a thief's signature under the judge's id", new SignedNote(text, List.of(line)).render(), list);
     }
 
-    /** What an older statement says was so; of entries since then it says nothing, whoever shows it. */
+    /** An older statement stays valid, but does not cover later entries. */
     @Test
     void anOlderStatementSpeaksOfItsSizeOnly() {
         List<Judgement> first = SignedStatement.FINDINGS.subList(0, 1);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What is JSON here, and what is read from it: the table that the reader for browsers is held against too. */
+/** Tests which JSON is accepted and how it is parsed. The browser's parser is tested with the same table. */
 class JsonTextTest {
 
     private static final Path TABLE = Path.of("src/test/resources/vectors/json.tsv");

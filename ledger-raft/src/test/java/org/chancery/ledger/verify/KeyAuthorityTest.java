@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever has the log's key can write an entry about keys; what the officers did not order is not believed. */
+/** Tests that key entries need the officers' authorisation, since any holder of the log key can write one. */
 class KeyAuthorityTest {
 
     private static final String ORIGIN = ReceiptFixture.ORIGIN;
@@ -60,14 +60,14 @@ class KeyAuthorityTest {
         return List.of(new KeyEvent.Retired(first.verifierKey()), new KeyEvent.Compromised(first.verifierKey(), NOW));
     }
 
-    /** A log with a business record before these, all in one history under the first key, and two receipts. */
+    /** A key history, and receipts under both keys for the business record that precedes the key records. */
     private record Log(KeyHistory history, byte[] underFirst, byte[] underSecond) {}
 
     private Log log(String... records) {
         return log(first, records);
     }
 
-    /** The same with a history under this key. */
+    /** Builds a log whose key history is signed with this key. */
     private Log log(LogKey signer, String... records) {
         try (LogStore store = LogStore.open(logs.resolve("log" + made++))) {
             append(store, ReceiptFixture.record(0));
@@ -113,7 +113,7 @@ class KeyAuthorityTest {
                 .containsOnly(new KeyAuthority.Ordered(List.of("auditor.example", "clerk.example")));
     }
 
-    /** Neither the key that it brings in nor the one that it ends proves anything. */
+    /** Neither the key that a forged entry adds nor the key that it retires is accepted. */
     @Test
     void noForgedOrderIsBelieved() {
         List<KeyOrders.Forged> additions = KeyOrders.forged(ORIGIN, added(), theft(), List.of(clerk), thief);
@@ -137,7 +137,7 @@ class KeyAuthorityTest {
         assertThat(additions.size() + thefts.size()).isGreaterThan(80);
     }
 
-    /** One officer is enough for a rotation, but not beside a line that is forged or cannot be read. */
+    /** One officer can authorise a rotation, unless another signature is forged or malformed. */
     @Test
     void aBadLineSpoilsAGoodOne() {
         KeyOrders.Line good = KeyOrders.line(auditor, ORIGIN, added());
@@ -159,7 +159,7 @@ class KeyAuthorityTest {
         assertThat(not.index()).isEqualTo(1);
     }
 
-    /** Who names no officers believes the log's key, but no order that contradicts itself. */
+    /** A verifier without trusted officers relies on the log key, but rejects inconsistent authorisations. */
     @Test
     void whoAsksNoOfficersIsToldWhoIsClaimed() {
         Log silent = log(KeyOrders.record(added(), List.of()));
@@ -197,7 +197,7 @@ class KeyAuthorityTest {
         }
     }
 
-    /** A copy of an order without its signatures takes nothing from the order. */
+    /** An unsigned copy of a key change does not invalidate the authorised one. */
     @Test
     void whatIsOrderedElsewhereIsOrdered() {
         String genuine = KeyOrders.record(added(), KeyOrders.lines(ORIGIN, added(), auditor));
@@ -227,7 +227,7 @@ class KeyAuthorityTest {
         }
     }
 
-    /** Recorded after the key was lost, so that no receipt under it can tell: the officers' own signatures do. */
+    /** Recorded after the key was lost, so it cannot sign a receipt. The officers' signatures suffice. */
     @Test
     void aTheftIsBelievedOfTwoOfficersWhoeverSignedTheCheckpoint() {
         String genuine = KeyOrders.record(theft(), KeyOrders.lines(ORIGIN, theft(), clerk, auditor));
@@ -238,21 +238,21 @@ class KeyAuthorityTest {
         assertThat(new ReceiptVerifier(askingNobody(told)).verify(told.underFirst()))
                 .as("who names no officers goes by the log's key")
                 .isInstanceOf(Verdict.Valid.class);
-        // nothing else is: neither a new key, nor an end at an entry that nobody proves
+        // other events are ignored: a new key, or a retirement at an unproven index
         List<KeyEvent> end = List.of(new KeyEvent.Retired(first.verifierKey()));
         for (List<KeyEvent> other : List.of(added(), end)) {
             Log unknown = log(second, KeyOrders.record(other, KeyOrders.lines(ORIGIN, other, clerk, auditor)));
             assertThat(asking(unknown).logs()).containsExactly(first.verifierKey());
             assertThat(asking(unknown).limits()).isEqualTo(KeyLimits.NONE);
         }
-        // and a stranger's entry does not spoil a key either
+        // a forged entry does not revoke a key either
         for (KeyOrders.Forged forged : KeyOrders.forged(ORIGIN, theft(), added(), List.of(clerk, auditor), thief)) {
             Log log = log(second, forged.record());
             assertThat(asking(log).limits()).as(forged.what()).isEqualTo(KeyLimits.NONE);
         }
     }
 
-    /** Nothing proves where an entry stands that a strange key signed: they could put it before they left. */
+    /** An unknown key cannot prove an entry's index, so former officers could backdate it into their term. */
     @Test
     void whoLeftOfficeMakesNobodyBelieveInATheft() throws MalformedTextException {
         String order = KeyOrders.record(theft(), KeyOrders.lines(ORIGIN, theft(), clerk, auditor));

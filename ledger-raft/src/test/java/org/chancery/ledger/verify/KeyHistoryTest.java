@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A log with ten entries changes its key at entry 10 (from 0): the first key is retired at 11, and later it turns out
- * that it was stolen on the 20th. What is believed of receipts from before and after, and of what the thief makes.
+ * Tests receipts from before and after a key compromise, and forgeries made with the stolen key. A log with ten entries
+ * adds a new key at index 10 and retires the first key at 11. That key is later found to have been stolen on the 20th.
  */
 class KeyHistoryTest {
 
@@ -72,7 +72,7 @@ class KeyHistoryTest {
             assertThat(verdict(receipt(3, 8, first, BEFORE), trust)).isInstanceOf(Verdict.Valid.class);
             assertThat(verdict(receipt(RETIRED + 1, RETIRED + 2, second, AFTER), trust))
                     .isInstanceOf(Verdict.Valid.class);
-            // beyond its end the old key says nothing, whatever moment it claims
+            // the old key is invalid for tree sizes past its retirement, whatever the timestamp
             assertThat(verdict(receipt(3, RETIRED + 1, first, BEFORE), trust))
                     .isEqualTo(new Verdict.KeyEnded(first.verifierKey().text(), Optional.empty()));
         }
@@ -94,12 +94,12 @@ class KeyHistoryTest {
         assertThat(verdict(cosigned(receipt(3, 8, first, AFTER), AFTER), trust)).isEqualTo(stolen);
         assertThat(verdict(cosigned(receipt(3, 8, first, BEFORE), THEFT), trust))
                 .isEqualTo(stolen);
-        // the same entry under the present key
+        // the same entry under the current key
         assertThat(verdict(cosigned(receipt(3, RETIRED + 3, second, AFTER), AFTER), trust))
                 .isInstanceOf(Verdict.Valid.class);
     }
 
-    /** The thief has the key and may write any time and any record; he has no witness's clock. */
+    /** The attacker can sign any record with any time, but does not control the witnesses' timestamps. */
     @Test
     void theThiefCannotDateBack() {
         append(event(new KeyEvent.Compromised(first.verifierKey(), THEFT)));
@@ -111,10 +111,10 @@ class KeyHistoryTest {
         String receipt =
                 Receipts.of(forged, 0, first.sign(forged.head(), BEFORE)).text();
         assertThat(verdict(receipt, trust)).isEqualTo(stolen);
-        // one witness of the two is his, or both are, but after the theft
+        // the attacker controls one of the two witnesses, or gets both cosignatures after the theft
         assertThat(verdict(signed(receipt, BEFORE, court), trust)).isEqualTo(stolen);
         assertThat(verdict(cosigned(receipt, AFTER), trust)).isEqualTo(stolen);
-        // without any witness the stolen key proves nothing, genuine or not
+        // without witnesses, even a genuine receipt under the stolen key is rejected
         Trust alone = trusting(second).inTheLightOf(history);
         assertThat(verdict(receipt(3, 8, first, BEFORE), alone)).isEqualTo(stolen);
         forged.close();
@@ -143,11 +143,11 @@ class KeyHistoryTest {
                     Trust.in(List.of(first.verifierKey(), second.verifierKey())).inTheLightOf(new KeyHistory(order));
             assertThat(verdict(granted, both)).isInstanceOf(Verdict.UnknownSigner.class);
         }
-        // who asks for witnesses does not believe him even before the theft is known
+        // a verifier that requires witnesses rejects the attacker's key even before the theft is known
         assertThat(verdict(
                         cosigned(granted, AFTER), witnessed(first).inTheLightOf(new KeyHistory(List.of(succession)))))
                 .isInstanceOf(Verdict.UnknownSigner.class);
-        // nor does a key become known because he says that it ended
+        // a forged retirement does not make a key trusted either
         forged.append(new UUID(1, 2), 1, 2, utf8(event(new KeyEvent.Retired(thiefs.verifierKey()))), new byte[0]);
         String ended = Receipts.of(forged, 1, first.sign(forged.head(), BEFORE)).text();
         assertThat(witnessed(first).inTheLightOf(new KeyHistory(List.of(ended))).logs())
@@ -155,7 +155,7 @@ class KeyHistoryTest {
         forged.close();
     }
 
-    /** The next SM2 key is learned from SM2, before and after, and never on the word of Ed25519 alone. */
+    /** SM2 keys are linked in both directions by SM2 signatures, never by Ed25519 alone. */
     @Test
     void whoDemandsSm2GetsItUnderTheNextKeyToo() {
         SigningKey early = LogKey.further(folder.resolve("early.p12"), ORIGIN, SignatureAlgorithm.SM2);
@@ -176,7 +176,7 @@ class KeyHistoryTest {
             assertThat(verdict(known.equals(first) ? fresh : old, trust)).isInstanceOf(Verdict.NotSigned.class);
             assertThat(verdict(old, trust.inTheLightOf(rotated))).isInstanceOf(Verdict.Valid.class);
             assertThat(verdict(fresh, trust.inTheLightOf(rotated))).isInstanceOf(Verdict.Valid.class);
-            // the key that ended counts for nothing beyond its end
+            // the retired key is invalid past its retirement
             assertThat(verdict(receipt(3, retired + 1, before, BEFORE), trust.inTheLightOf(rotated)))
                     .isInstanceOf(Verdict.NotSigned.class);
         }
@@ -211,7 +211,7 @@ class KeyHistoryTest {
                 whole.replace("\n", "\r\n"))) {
             assertThatThrownBy(() -> KeyHistory.parse(wrong)).isInstanceOf(MalformedTextException.class);
         }
-        // a receipt in it that was changed is passed over
+        // an altered receipt in the history is ignored
         KeyHistory altered =
                 new KeyHistory(List.of(history.receipts().getFirst().replace("index 10", "index 9")));
         saysNothing(trusting(first), altered);

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.ledger.log.SigningKey;
 
-/** Records about keys on the order of officers, genuine ones and those that a thief of the log's key would write. */
+/** Builds key change records: authorised by officers, or forged by an attacker with the log key. */
 public final class KeyOrders {
 
     private KeyOrders() {}
 
-    /** A line of {@code authority}. */
+    /** An element of {@code authority}. */
     public record Line(String key, String signature) {
 
         String json() {
@@ -40,21 +40,22 @@ public final class KeyOrders {
         return record(events, authority.stream().map(Line::json).collect(Collectors.joining(",", "[", "]")));
     }
 
-    /** @param authority as it stands in the record */
+    /** @param authority the JSON as it appears in the record */
     public static String record(List<KeyEvent> events, String authority) {
         return "{\"authority\":" + authority + ",\"id\":\"x\",\"kind\":\"" + KeyEvent.KIND + "\",\"transitions\":"
                 + KeyEvent.json(events) + ",\"v\":3}";
     }
 
-    /** A forged order, and what is wrong with it. */
+    /** A forged record with a description of its defect. */
     public record Forged(String what, String record) {}
 
     /**
-     * What somebody can make who has the log's key, but not those of the officers, from orders that these did sign.
+     * Returns the forgeries that an attacker with the log key, but no officer keys, can derive from genuine
+     * authorisations.
      *
-     * @param events what was ordered by all these officers
-     * @param other something else that they ordered
-     * @param thief a key of his own, in an officer's name
+     * @param events events authorised by all these officers
+     * @param other different events that they also authorised
+     * @param thief the attacker's own key, under an officer's name
      */
     public static List<Forged> forged(
             String origin, List<KeyEvent> events, List<KeyEvent> other, List<SigningKey> officers, SigningKey thief) {

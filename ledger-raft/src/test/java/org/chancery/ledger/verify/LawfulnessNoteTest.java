@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The statement of lawfulness and the list it commits to. */
+/** Tests the conformance statement and the finding list that it commits to. */
 class LawfulnessNoteTest {
 
     private static final Head HEAD = new Head(12, new Hash(new byte[32]));

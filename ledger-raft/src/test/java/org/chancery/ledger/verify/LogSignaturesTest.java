@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checkpoints with lines of several algorithms: what each trust says of them, and what no forger gets past it. */
+/** Tests checkpoints signed with several algorithms against different trust settings and forgeries. */
 class LogSignaturesTest {
 
     @TempDir
@@ -78,12 +78,12 @@ class LogSignaturesTest {
         Trust all = demanding(Set.of(SignatureAlgorithm.SM2), ed25519, p256, sm2);
         assertThat(verdict(genuine, all)).isInstanceOf(Verdict.Valid.class);
         assertThat(verdict(without(sm2), all)).isEqualTo(new Verdict.NotSigned(List.of("sm2")));
-        // a key that is not trusted proves nothing
+        // a signature by an untrusted key does not count
         assertThat(verdict(genuine, demanding(Set.of(SignatureAlgorithm.SM2), ed25519)))
                 .isEqualTo(new Verdict.NotSigned(List.of("sm2")));
         assertThat(verdict(without(sm2), demanding(Set.of(SignatureAlgorithm.SM2, SignatureAlgorithm.P256), ed25519)))
                 .isEqualTo(new Verdict.NotSigned(List.of("p-256", "sm2")));
-        // by trusting the SM2 key alone
+        // SM2 can also be required by trusting only the SM2 key
         assertThat(verdict(without(sm2), Trust.in(List.of(sm2)))).isInstanceOf(Verdict.UnknownSigner.class);
     }
 
@@ -132,12 +132,12 @@ class LogSignaturesTest {
                         foreign.sign(log.store.head(), ReceiptFixture.SIGNED).note())
                 .signatures();
         assertThat(verdict(with(forged), Trust.in(trusted))).isInstanceOf(Verdict.UnknownSigner.class);
-        // their lines beside a genuine one change nothing
+        // foreign signatures next to genuine ones are ignored
         List<SignedNote.Signature> mixed =
                 new ArrayList<>(genuine.checkpoint().note().signatures());
         mixed.addAll(forged);
         assertThat(verdict(with(mixed), Trust.in(trusted))).isInstanceOf(Verdict.Valid.class);
-        // under the key ids of the genuine ones they spoil it
+        // foreign signatures under the genuine key ids invalidate the checkpoint
         for (int i = 0; i < trusted.size(); i++) {
             List<SignedNote.Signature> posing =
                     new ArrayList<>(genuine.checkpoint().note().signatures());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A record may carry a signature of the node that made it; one that does not hold spoils the receipt. */
+/** Tests the optional node signature on a record. An invalid one makes the receipt invalid. */
 class NodeSignatureTest {
 
     private static final String RECORD = "{\"kind\":\"business\",\"node\":\"engine-1\",\"term\":3,\"v\":3}";
@@ -35,7 +35,7 @@ class NodeSignatureTest {
                         + "\",\"value\":\"" + signature.get("value") + "\"},\"term\"");
     }
 
-    /** As a log commits it. */
+    /** Appends the record to a new log and writes its receipt to a file. */
     private Path receipt(String record) throws Exception {
         Path file = folder.resolve(UUID.randomUUID() + ".receipt");
         LogKey key = LogKey.open(folder.resolve("log.p12"), ReceiptFixture.ORIGIN);

@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The committed page is the one that was built from {@code src/main/page}, and lets nothing else in. */
+/** Tests that the committed page was built from {@code src/main/page} and loads nothing else. */
 class PageShellTest {
 
     private static final Path WORDS = Path.of("src/main/page/words");
-    /** A word in capitals between quotes, on a line that reports a flaw. */
+    /** Matches a quoted upper-case code on a line that reports a format error. */
     private static final Pattern FLAW = Pattern.compile("(?m)^.*(?:Malformed|expect|flaw:).*'([A-Z][A-Z0-9_]+)'");
 
     private final String page = PageText.resource("page.html");

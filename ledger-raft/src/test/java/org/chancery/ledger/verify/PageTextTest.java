@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A page says in which zone it shows times; pages from before it did are still pages. */
+/** Tests that a proof page states its time zone, and that older pages without one stay valid. */
 class PageTextTest {
 
     @TempDir
@@ -66,7 +66,7 @@ class PageTextTest {
         assertThat(log.verifier().verify(with(block))).isInstanceOf(Verdict.ValidCase.class);
     }
 
-    /** Made under a key that came later, and read by whoever knows only the first one; and the other way round. */
+    /** A page signed with a later key verifies for a user who trusts only the first key, and vice versa. */
     @Test
     void aPageKnowsWhatHadBecomeOfTheKeysAndIsToldTheRest() {
         LogKey next = LogKey.open(folder.resolve("next.p12"), ReceiptFixture.ORIGIN);
@@ -94,7 +94,7 @@ class PageTextTest {
         Trust both = Trust.in(List.of(old, third.verifierKey()));
         assertThat(verdict(after, both)).isInstanceOf(Verdict.ValidCase.class);
         assertThat(verdict(after, both.inTheLightOf(theft))).isInstanceOf(Verdict.KeyEnded.class);
-        // the page's own receipts lead to the key under which a newer file tells of the theft
+        // the page's own history establishes the key that signs the newer compromise record
         KeyHistory later =
                 new KeyHistory(List.of(text(log.receipt(7, next.sign(log.store.head(), ReceiptFixture.SIGNED)))));
         Trust first = Trust.in(List.of(old)).inTheLightOf(later);

@@ -13,8 +13,8 @@ import org.chancery.ledger.log.NaiveTree;
 import org.junit.jupiter.api.Test;
 
 /**
- * Proofs over the reference leaves of Certificate Transparency with their published roots, and the ways in which the
- * public vectors of transparency-dev/merkle spoil proofs, done to every proof of every tree up to 20 leaves.
+ * Tests proofs over the Certificate Transparency reference leaves against their published roots. Also applies the
+ * corruptions from the transparency-dev/merkle vectors to every proof of every tree up to 20 leaves.
  */
 class ProofVerifierTest {
 
@@ -116,7 +116,7 @@ class ProofVerifierTest {
         System.out.println("ProofVerifierTest: " + spoilt + " spoilt inclusion proofs");
     }
 
-    /** With another size the same proof may say the same: only if the path from the leaf has the same turns. */
+    /** A proof can also be valid for another tree size, but only if the leaf's path has the same shape. */
     private boolean changesThePath(int index, int size, long otherSize) {
         return otherSize <= index
                 || otherSize > LARGEST
@@ -169,7 +169,7 @@ class ProofVerifierTest {
                 .isTrue();
     }
 
-    /** A proof flipped, truncated, lengthened, reordered, emptied. */
+    /** Returns bit-flipped, truncated, extended, reordered and empty variants of the proof. */
     private static List<List<Hash>> spoilt(List<Hash> proof, Hash root) {
         List<List<Hash>> wrong = new ArrayList<>();
         for (int i = 0; i < proof.size(); i++) {

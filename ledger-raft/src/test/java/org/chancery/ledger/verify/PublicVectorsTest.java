@@ -14,10 +14,10 @@ import org.chancery.ledger.Hash;
 import org.chancery.ledger.Head;
 import org.junit.jupiter.api.Test;
 
-/** The public vectors of transparency-dev/merkle: what must be accepted is, and every one that must fail does. */
+/** Runs the public positive and negative test vectors of transparency-dev/merkle. */
 class PublicVectorsTest {
 
-    /** A line of {@code vectors/merkle-*.tsv}: two numbers and two hashes, whose meaning the kind of proof gives. */
+    /** A line of {@code vectors/merkle-*.tsv}. The meaning of its numbers and hashes depends on the proof type. */
     private record Vector(
             String name, long first, long second, byte[] firstHash, byte[] secondHash, Optional<List<Hash>> proof) {}
 
@@ -71,7 +71,7 @@ class PublicVectorsTest {
         }
     }
 
-    /** Numbers are unsigned in the vectors: index 0 minus 1 comes as 2^64 - 1. */
+    /** Numbers are unsigned in the vectors: index 0 minus 1 appears as 2^64 - 1. */
     private static Vector vector(String[] cells) {
         return new Vector(
                 cells[0],
@@ -82,7 +82,7 @@ class PublicVectorsTest {
                 proof(cells[5]));
     }
 
-    /** Empty if an element is no hash: then a verifier has nothing to look at and refuses. */
+    /** Returns empty if an element is not a hash, which counts as a rejection. */
     private static Optional<List<Hash>> proof(String cell) {
         if (cell.isEmpty()) {
             return Optional.of(List.of());
@@ -101,7 +101,7 @@ class PublicVectorsTest {
         return bytes.length == Hash.LENGTH ? Optional.of(new Hash(bytes)) : Optional.empty();
     }
 
-    /** Some vectors have words for roots, where only equality counts: their hashes stand in for them. */
+    /** Some vectors use text as roots, where only equality matters. Such text is replaced by its hash. */
     private static Hash root(byte[] bytes) {
         return new Hash(bytes.length == Hash.LENGTH ? bytes : Rfc6962.sha256().digest(bytes));
     }

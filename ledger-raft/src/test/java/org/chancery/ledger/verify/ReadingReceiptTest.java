@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The receipt of a reading holds as it was written, and shows that reading alone. */
+/** Tests that a reading's receipt is valid only if unmodified, and discloses no other reading. */
 class ReadingReceiptTest {
 
     private static final String LOG = "chancery.example/readings";

@@ -11,7 +11,7 @@ import org.chancery.ledger.log.LogKey;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 
-/** A log of some hundred records with its key, and real receipts from it. */
+/** A log of up to a few hundred records, with its key, that issues real receipts. */
 final class ReceiptFixture implements AutoCloseable {
 
     static final String ORIGIN = "chancery.example/main";
@@ -37,7 +37,7 @@ final class ReceiptFixture implements AutoCloseable {
         return key.sign(new Head(size, store.root(size)), SIGNED);
     }
 
-    /** The receipt of a record under the newest checkpoint. */
+    /** Returns the record's receipt under the latest checkpoint. */
     byte[] receipt(long index) {
         return receipt(index, checkpoint(store.head().size()));
     }

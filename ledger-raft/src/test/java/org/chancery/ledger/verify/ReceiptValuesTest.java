@@ -31,10 +31,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a record commits to is shown or withheld, never changed, added or left out; and a later status is heeded. */
+/**
+ * Tests that committed values can be disclosed or withheld, but not changed, added or omitted, and that a later status
+ * revokes a receipt.
+ */
 class ReceiptValuesTest {
 
-    /** Computed apart from this code, with Python: HMAC-SHA-256 over "EST-1", 0, "id", 0, "650102". */
+    /** Computed independently with Python: HMAC-SHA-256 over "EST-1", 0, "id", 0, "650102". */
     private static final String COMMITMENT = "Rri6VQgYnpTTlylWSYZ9UdVWUOZwD0wBvJx0nCGTzJQ";
 
     @TempDir
@@ -266,7 +269,7 @@ class ReceiptValuesTest {
                         revoked -> assertThat(revoked.by()).isEqualTo(7));
     }
 
-    /** Whoever was given the page of a case and hears of a later record need not know which of them to name first. */
+    /** A user with a proof page and a later receipt can pass the files in any order. */
     @Test
     void aLaterStatusRevokesThePageOfTheCaseWhateverTheOrderOfTheFiles() throws IOException {
         Receipt granted = append(record("GRANTED", ""), List.of());
@@ -310,7 +313,7 @@ class ReceiptValuesTest {
                 .render();
     }
 
-    /** Exit code and what was said. */
+    /** Returns the exit code followed by the output. */
     private String run(String... files) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);

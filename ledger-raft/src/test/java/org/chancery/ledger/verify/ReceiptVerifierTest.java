@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A receipt is valid as it was written, and in no other form. */
+/** Tests that a receipt is valid only if it is unmodified. */
 class ReceiptVerifierTest {
 
     private static final int RECORDS = 300;
@@ -79,7 +79,7 @@ class ReceiptVerifierTest {
                 "ReceiptVerifierTest: " + tried + " changes of one byte in " + receipt.length + " bytes, all refused");
     }
 
-    /** Every flip of one bit, and characters that are close in some way: digits, case, separators, base64 ends. */
+    /** Returns all single-bit flips and likely near misses: digits, case, separators, Base64 range limits. */
     private static Set<Byte> otherValues(byte original) {
         Set<Byte> values = new TreeSet<>();
         for (int bit = 0; bit < 8; bit++) {
@@ -167,7 +167,7 @@ class ReceiptVerifierTest {
     @Test
     void aKeyOfOurNameForAnotherOriginIsRefused() throws MalformedTextException {
         String text = CheckpointNote.text("chancery.example/side", log.store.head(), ReceiptFixture.SIGNED);
-        // The log's key never signs another origin; here a checkpoint's lines are made to say so.
+        // The log key never signs another origin, so reuse its signature line with altered text.
         String note = log.checkpoint(RECORDS).note();
         String signature = note.substring(note.indexOf("— "));
         CheckpointNote other = CheckpointNote.parse(text + "\n" + signature);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The receipt of a side ledger's record holds as it was written, and no part of it can be exchanged. */
+/** Tests that a side ledger receipt is valid only if unmodified, and that no part can be substituted. */
 class SideReceiptTest {
 
     private static final String LOG = "chancery.example/readings";
@@ -64,7 +64,7 @@ class SideReceiptTest {
         return new Anchor(log, new Head(size, side.root(size)), List.of());
     }
 
-    /** The main ledger's receipt of an entry that tells of this anchor. */
+    /** Records the anchor in the main ledger and returns that entry's receipt. */
     private Receipt anchored(Anchor anchor) {
         long index = main.store.size();
         String checkpoint = anchor.told().get("checkpoint").toString().replace("\n", "\\n");
@@ -134,7 +134,7 @@ class SideReceiptTest {
                 .isEqualTo(new Verdict.Altered(Verdict.Part.ANCHOR, LOG));
     }
 
-    /** Whoever leads a ledger can write any name into it: it vouches for none but those beside it. */
+    /** A leader can record any name, so anchors count only for the ledger's own side ledgers. */
     @Test
     void noLedgerVouchesForAStrangersOrForItself() {
         for (String name : List.of(

@@ -19,7 +19,7 @@ import org.bouncycastle.crypto.digests.SM3Digest;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.Test;
 
-/** The algorithms of signature lines: the standards' own examples, and Bouncy Castle as the other opinion. */
+/** Tests the signature algorithms against the standards' examples and against Bouncy Castle. */
 class SignatureAlgorithmTest {
 
     private static final HexFormat HEX = HexFormat.of();
@@ -169,7 +169,7 @@ class SignatureAlgorithmTest {
                 HEX.formatHex(der) + "00",
                 "30" + HEX.formatHex(new byte[] {(byte) (der[1] + 1)})
                         + HEX.formatHex(der).substring(4) + "00",
-                "300702020001020101", // a leading zero too many
+                "300702020001020101", // a redundant leading zero
                 "3006020100020101ff",
                 "30060280010002010100",
                 "3000",

@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The public vectors of RFC 8032 §7.1, of project Wycheproof, of NIST and of BoringSSL: what is a signature is accepted, and every one that must
- * be refused is. The browser's verifier is held to the same table by {@code SignatureVectorsIT}.
+ * Runs the positive and negative test vectors of RFC 8032 §7.1, Project Wycheproof, NIST and BoringSSL.
+ * {@code SignatureVectorsIT} tests the browser's verifier with the same table.
  */
 class SignatureVectorsTest {
 
@@ -23,7 +23,7 @@ class SignatureVectorsTest {
 
     @Test
     void ed25519() throws IOException {
-        // Wycheproof calls none of these merely acceptable: RFC 8032 leaves no choice on them.
+        // Wycheproof marks none of these as merely "acceptable": RFC 8032 defines the result for each.
         run("ed25519", Ed25519::verifies, 5 + 84 + 1, 61 + 2);
     }
 

@@ -9,7 +9,7 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.Judgement;
 import org.chancery.ledger.log.SigningKey;
 
-/** A judge's key, and statements that it signed. */
+/** Signs conformance statements with a checker's key. */
 record SignedStatement(SigningKey key) {
 
     static final String ORIGIN = "log.example/main";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code verify} of a statement of lawfulness: what it says, and its exit codes. */
+/** Tests the output and exit codes of {@code verify} for conformance statements. */
 class StatementCommandTest {
 
     @TempDir

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every form in which values are committed to reads as words, and none hides what it does not know. */
+/** Tests that each type of committed value is formatted readably, and that unknown forms are not hidden. */
 class ValueWordsTest {
 
     private static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");

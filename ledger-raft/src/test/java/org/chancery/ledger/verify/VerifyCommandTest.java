@@ -242,7 +242,7 @@ class VerifyCommandTest {
         assertThat(said.code).isEqualTo(2);
     }
 
-    /** A terminal of the locale C makes such a name of one in Chinese; 1 would say that the receipt is not valid. */
+    /** In the C locale, a Chinese file name becomes an invalid path. Exit code 1 would mean an invalid receipt. */
     @Test
     void whatNobodyExpectedIsSaidInASentenceAndIsNoVerdict() {
         for (String[] arguments : new String[][] {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** C2SP tlog-cosignature, with a checkpoint that witnesses of other makers cosigned. */
+/** Tests C2SP tlog-cosignature with a checkpoint cosigned by third-party witnesses. */
 class WitnessKeyTest {
 
     /** A public certificate log as served on 23 May 2026; four witnesses cosigned it. */
@@ -103,7 +103,7 @@ class WitnessKeyTest {
         }
     }
 
-    /** C2SP tlog-witness: the timestamp must not be zero; tlog-cosignature: nor beyond 2^63 − 1. */
+    /** The timestamp must not be zero (C2SP tlog-witness) or exceed 2^63 − 1 (tlog-cosignature). */
     @Test
     void aTrueSignatureOverAnImpossibleTimeDoesNotCount() throws Exception {
         SignedNote note = SignedNote.parse(CHECKPOINT);

@@ -21,14 +21,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** C2SP tlog-policy: which sets of witnesses are enough. */
+/** Tests which sets of witnesses satisfy a C2SP tlog-policy. */
 class WitnessPolicyTest {
 
     private static final String LOG = "example.com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k";
     private static final String TEXT = "example.com/foo\n0\n47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=\n";
     private static final Map<String, Signer> SIGNERS = new LinkedHashMap<>();
 
-    /** The specification's own example of two levels. */
+    /** The two-level example from the specification. */
     private static final String TWO_LEVELS = """
             # two of one house, any of the other
             log LOG
@@ -68,7 +68,7 @@ class WitnessPolicyTest {
         }
     }
 
-    /** Who signs at which second; whether that is enough, and since when. */
+    /** Columns: the signers and their times in seconds, whether the quorum is met, and since when. */
     @ParameterizedTest
     @CsvSource(textBlock = """
             X1@10 X2@20 Y1@30,                  true,  30
@@ -137,7 +137,7 @@ class WitnessPolicyTest {
         assertThat(policy.on(signed("X1@1 X2@2")).met()).isTrue();
     }
 
-    /** What is no policy, in which line, and why. */
+    /** Columns: an invalid policy, the line of the error, and the error code. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             quibble w1;quorum none                                     | 1 | BAD_POLICY_LINE
@@ -182,7 +182,7 @@ class WitnessPolicyTest {
                 .satisfies(e -> assertThat(e.flaw()).isEqualTo(flaw));
     }
 
-    /** The table that browsers are held against too. */
+    /** The browser's verifier is tested with the same table. */
     @ParameterizedTest
     @CsvFileSource(resources = "/vectors/policy-addresses.tsv", delimiter = '\t')
     void aWitnessHasAnAddressThatCanBeAsked(String verdict, String address) {

@@ -17,7 +17,7 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** A witness of somebody else with a judge that states of cases what the test wants, and with a hand that signs it. */
+/** A third-party witness whose checker returns scripted results. Tests can also sign directly with its key. */
 final class CertifyingCourt implements AutoCloseable {
 
     static final String NAME = "court.example/w";
@@ -50,7 +50,7 @@ final class CertifyingCourt implements AutoCloseable {
         });
     }
 
-    /** It judges what the log has, and certifies this. */
+    /** Checks the log up to its current head and certifies these statements. */
     Lawfulness certify(CaseStatement... statements) {
         ended.addAll(List.of(statements));
         Head head = log.store().head();
@@ -73,7 +73,7 @@ final class CertifyingCourt implements AutoCloseable {
                         + "\",\"version\":3}");
     }
 
-    /** Signs whatever it is told to. */
+    /** Signs the statement without checking it. */
     CaseCertificateNote sign(CaseStatement statement, Instant at) throws MalformedTextException {
         return sign(key, statement, at);
     }

@@ -16,7 +16,7 @@ import org.chancery.ledger.verify.WitnessKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a log says of a witness that it cannot bring on. */
+/** Tests the status that a log reports for a witness that does not cosign. */
 class CorrespondentTest {
 
     private static final WitnessKey KEY = new WitnessKey("w.example", new byte[32]);
@@ -68,7 +68,7 @@ class CorrespondentTest {
         assertThat(trouble(beyond).orElseThrow()).contains("10 entries", "the 9 that this log has", "lost");
     }
 
-    /** It says where it is, and when asked from there, the same again. */
+    /** The witness reports a conflict with its size, and again when the request starts from that size. */
     @Test
     void whoHasCosignedAnotherRootOfThisSizeIsNotAskedOnAndOn() {
         SampleLog log = SampleLog.in(temp, 9);

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A witness judges a log from outside: entries by its tiles, models by hash, of cosigned roots alone. */
+/**
+ * Tests a witness that checks a remote log. It reads entries from tiles, fetches models by hash, and checks only
+ * cosigned roots.
+ */
 class FollowingTest {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -40,7 +43,7 @@ class FollowingTest {
     private Witness witness;
     private Following following;
 
-    /** Entry 3 needs a model; number 5 is unlawful. */
+    /** Entry 3 needs a model; entry 5 is a deviation. */
     private static Judges judges() {
         return models -> new Judge() {
             private boolean lacks;
@@ -115,7 +118,7 @@ class FollowingTest {
         assertThat(following.opinion().orElseThrow().missing()).isEmpty();
     }
 
-    /** The log's checkpoint and hashes are right, but the entries it serves are others: it hides the unlawful one. */
+    /** The checkpoint and hashes are correct, but the served entries are altered to hide the deviation. */
     @Test
     void entriesThatDoNotLeadToTheCosignedRootAreNotJudged() throws Exception {
         log.growTo(7);
@@ -142,7 +145,7 @@ class FollowingTest {
             assertThat(System.nanoTime()).isLessThan(end);
             Thread.sleep(20);
         }
-        // what is told of the judge follows its statement
+        // the checker's status is updated after its statement
         while (following.opinion().orElseThrow().silence().isPresent()) {
             assertThat(System.nanoTime()).isLessThan(end);
             Thread.sleep(20);

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A judge goes on where its state was kept last, and says what one says that was given everything; whatever is torn,
- * altered or somebody else's is not used, and all is read anew.
+ * Tests that a checker resumed from its last snapshot reports the same findings as a full run. A torn, altered or
+ * foreign snapshot is ignored, and the whole log is read again.
  */
 class JudgeStateTest {
 
@@ -100,7 +100,7 @@ class JudgeStateTest {
         return Reading.goingOn(() -> new TallyJudge("1", given), folder, head(size), log);
     }
 
-    /** Keeps at {@link #KEPT_AT}, and reads one entry more. */
+    /** Saves snapshots at {@link #KEPT_AT}, then reads one more entry. */
     private void keep(JudgeFolder folder) throws IOException {
         try (Reading reading = Reading.anew(new TallyJudge("1", given), folder)) {
             for (int size : KEPT_AT) {
@@ -129,7 +129,7 @@ class JudgeStateTest {
         }
     }
 
-    /** The process dies at each step of the disk, before or after it, killed or without power. */
+    /** Crashes before and after every disk operation, with and without power loss. */
     @Test
     void whereverItDiesTheNextOneFindsTheStateBeforeOrAfter() throws IOException {
         long seed = TestSeed.get();
@@ -166,14 +166,14 @@ class JudgeStateTest {
         assertThat(steps).contains("rename to memory", "sync records-1", "write records-1", "sync memory.tmp");
     }
 
-    /** @return how often it was kept before it died; -1 if it did not die */
+    /** @return the number of snapshots saved before the crash, or -1 if there was no crash */
     private int keepUntilDead(JudgeFolder folder) {
         int kept = 0;
         try (Reading reading = Reading.anew(new TallyJudge("1", given), folder)) {
             for (int size : KEPT_AT) {
                 reading.upTo(size, log, () -> true);
                 if (!reading.findings().equals(TallyJudge.expected(entries).subList(0, size))) {
-                    return kept; // this judge cannot judge without a memory
+                    return kept; // this checker cannot work without its state store
                 }
                 reading.keep();
                 kept++;
@@ -185,7 +185,7 @@ class JudgeStateTest {
         }
     }
 
-    /** Where the next one goes on; whatever it finds, it says in the end what it must. */
+    /** Returns the size at which a new session resumes, and asserts that its final findings are correct. */
     private long sizeAfter(JudgeFolder folder) {
         Optional<Reading> found = goingOn(folder, 12);
         long size = found.map(reading -> reading.head().size()).orElse(0L);
@@ -225,7 +225,7 @@ class JudgeStateTest {
         assertThat(goingOn(folder(folder), 12)).isEmpty();
     }
 
-    /** A record of this judge: length, key, two numbers. */
+    /** Each record of this checker consists of a length, a key and two numbers. */
     private static int recordsAt(int size) {
         return size * (Integer.BYTES + NameIndex.KEY + 2 * Long.BYTES);
     }
@@ -281,7 +281,7 @@ class JudgeStateTest {
         jury.judge(head(7), log);
         Path records = temp.resolve("judge/records-1");
         byte[] altered = Files.readAllBytes(records);
-        altered[recordsAt(5) - 1] ^= 1; // the newest record of a
+        altered[recordsAt(5) - 1] ^= 1; // the latest record for "a"
         Files.write(records, altered);
         assertThatThrownBy(() -> jury.judge(head(12), log)).isInstanceOf(LedgerException.Unavailable.class);
         now = now.plusSeconds(11);

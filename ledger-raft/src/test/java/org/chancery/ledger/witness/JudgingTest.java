@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever fails while entries are judged is told, and judged again when there is more. */
+/** Tests that failures during conformance checking are reported, and retried when the log grows. */
 class JudgingTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -129,7 +129,7 @@ class JudgingTest {
         }
     }
 
-    /** A model or a log may keep a judge busy for ever; those that wait for it are silent too. */
+    /** A model or log can block a checker indefinitely. Checkers queued behind it are reported too. */
     @Test
     void aJudgeThatIsNotDoneIsToldAsSilent() throws Exception {
         judging.close();

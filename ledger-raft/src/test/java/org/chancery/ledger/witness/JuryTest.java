@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A witness's second opinion: every entry once, in order, and only of what was cosigned. */
+/** Tests that a witness checks every entry once, in order, and only if it was cosigned. */
 class JuryTest {
 
     @TempDir
@@ -45,7 +45,7 @@ class JuryTest {
     private final List<Long> judged = new ArrayList<>();
     private Jury jury;
 
-    /** Two at a time. */
+    /** Returns at most two entries per call. */
     private final LogView log = new LogView() {
         @Override
         public long size() {
@@ -68,7 +68,7 @@ class JuryTest {
     private Instant now = Instant.parse("2026-11-24T01:02:03Z");
     private boolean model = true;
 
-    /** Finds what an entry says of itself; one asks for a model, which may be away. */
+    /** Reports the finding that an entry's text names. One entry needs a model, which may be unavailable. */
     private final class Reader implements Judge {
         private boolean lacked;
 
@@ -159,7 +159,7 @@ class JuryTest {
         assertThat(jury.newest()).isEmpty();
     }
 
-    /** Once the log shows what was cosigned, all is read anew by itself; what was read before leaves no trace. */
+    /** Once the log serves the cosigned entries, all are reread automatically and earlier results discarded. */
     @Test
     void wrongEntriesAreForgottenAndAllAreReadAnewAfterAWhile() {
         Head head = append("lawful", "lawful", "unlawful");
@@ -202,7 +202,7 @@ class JuryTest {
         assertThat(judged).isEmpty();
     }
 
-    /** Started again, it shows what it stated last until it has judged everything anew, and more. */
+    /** After a restart, the last statement is published until the whole log has been checked again. */
     @Test
     void theLastStatementIsShownAgainAfterAStart() {
         jury.judge(append("lawful", "unlawful"), log);
@@ -251,7 +251,7 @@ class JuryTest {
         assertThat(jury.newest()).contains(stated);
     }
 
-    /** Judges nothing; whatever an entry says stands as the statement of a case that has ended. */
+    /** Checks nothing, and returns the statements that the test queued as ended cases. */
     private static final class EndOfCases implements Judge {
 
         private final List<CaseStatement> ended = new ArrayList<>();
@@ -317,7 +317,7 @@ class JuryTest {
                 .isEmpty();
     }
 
-    /** A case is followed again for its certificate too, and may turn out not to be what it was. */
+    /** A case is replayed for its certificate too, and the result may contradict the stored state. */
     @Test
     void whatWasPutByAndIsNotWhatItWasIsReadAnewBeforeAnythingIsStated() {
         List<RuntimeException> contradictions =
@@ -338,7 +338,7 @@ class JuryTest {
             }
         });
         Head head = append("a", "b");
-        for (int seconds : new int[] {10, 20, 40}) { // ever more seldom, though all was read well each time
+        for (int seconds : new int[] {10, 20, 40}) { // the backoff grows, although every read succeeded
             assertThatThrownBy(() -> jury.judge(head, log))
                     .isInstanceOf(LedgerException.Unavailable.class)
                     .hasMessageContaining("saved checker state")

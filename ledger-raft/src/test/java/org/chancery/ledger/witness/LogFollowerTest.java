@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A witness that nobody asks: it reads the log itself, over HTTP. */
+/** Tests a witness that polls the log over HTTP instead of receiving requests. */
 class LogFollowerTest {
 
     private static final String ORIGIN = "chancery.example/main";

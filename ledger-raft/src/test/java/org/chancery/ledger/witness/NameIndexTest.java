@@ -13,7 +13,7 @@ class NameIndexTest {
 
     private static final int PUTS = 50_000;
 
-    /** As a map does. */
+    /** Compares the index with a map. */
     @Test
     void findsWhatWasPutLast() {
         Random random = new Random(TestSeed.get());
@@ -33,7 +33,7 @@ class NameIndexTest {
         assertThat(index.get(NameIndex.key("case x"))).isEmpty();
     }
 
-    /** A lying log may name cases so that they are the same once they are encoded. */
+    /** A malicious log could choose case names that collide once encoded. */
     @Test
     void namesThatAreNoUnicodeDiffer() {
         assertThat(NameIndex.key("\ud800")).isNotEqualTo(NameIndex.key("?")).isNotEqualTo(NameIndex.key("\udc00"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node asks a witness of others for the certificates that its policy demands, and keeps what counts. */
+/** Tests that a node fetches the certificates its policy requires from a remote witness, and stores valid ones. */
 class OtherCertificatesTest {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -60,7 +60,7 @@ class OtherCertificatesTest {
         return new RemoteWitness(new Web(), URI.create("http://127.0.0.1:" + server.port()), court.witness.key());
     }
 
-    /** A node without witnesses of its own. */
+    /** Starts a node without local witnesses. */
     private Cosigning node() {
         Path keys = temp.resolve("sealing.policy");
         RemoteWitness remote = remote();
@@ -110,7 +110,7 @@ class OtherCertificatesTest {
         }
     }
 
-    /** What counted outlasts both a start of the node and a witness that is away; what is lost is fetched again. */
+    /** Accepted certificates survive a restart and a witness outage. Lost ones are fetched again. */
     @Test
     void aStartLosesNoSeal() throws Exception {
         court.certify(court.statement("c", 0, 0, "followed"));
@@ -139,7 +139,7 @@ class OtherCertificatesTest {
         return new RemoteLog(new Web(), log.address()).at(log.store().head().size());
     }
 
-    /** A witness that contradicts what it certified has taken that back, until it certifies anew; no start hides it. */
+    /** A witness that contradicts its certificate retracts it until it certifies again, even across restarts. */
     @Test
     void aNewerAnswerThatDoesNotCountTakesBackTheOlderOne() throws Exception {
         court.certify(court.statement("c", 0, 0, "followed"));
@@ -180,7 +180,7 @@ class OtherCertificatesTest {
         log.other.put(path, said.note().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What it certified long ago needs no judge that has read everything. */
+    /** Older certificates can be fetched before the witness's checker has caught up. */
     @Test
     void whoseJudgeReadsAllEntriesAnewIsAskedForCertificatesMeanwhile() throws Exception {
         Lawfulness early = court.certify();
@@ -212,7 +212,7 @@ class OtherCertificatesTest {
         }
     }
 
-    /** What ended before the last start is not told of again: it is asked for all the same, though nobody looks. */
+    /** Cases that ended before a restart are not announced again, but are fetched even if no user views them. */
     @Test
     void whatWasMissedBeforeAStartIsAskedFor() throws Exception {
         Lawfulness said = court.certify(court.statement("c", 0, 0, "followed"));
@@ -236,7 +236,7 @@ class OtherCertificatesTest {
         log.other.put(path(certificate.caseName()), certificate.note().render().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The policy is read anew: whoever is struck off counts no more, at once. */
+    /** The policy is reloaded, so a removed witness stops counting immediately. */
     @Test
     void whoIsNotInThePolicyAnyMoreSealsNothing() throws Exception {
         court.certify(court.statement("c", 0, 0, "followed"));
@@ -275,7 +275,7 @@ class OtherCertificatesTest {
                 new CertificateFiles(temp.resolve(folder)));
     }
 
-    /** Who answers nothing is asked more and more seldom, and at all only for what it has judged. */
+    /** Missing certificates are requested with backoff, and only for entries that the witness has checked. */
     @Test
     void whatIsNotThereIsAskedForMoreAndMoreSeldom() throws Exception {
         OtherCertificates certificates = certificates(log.address());
@@ -292,7 +292,7 @@ class OtherCertificatesTest {
                 .isEmpty();
     }
 
-    /** A witness that certifies something else than it did is heard, once somebody looks at the case. */
+    /** A replaced certificate is fetched once a user views the case. */
     @Test
     void whatItReplacesIsFetchedAgain() throws Exception {
         OtherCertificates certificates = certificates(remote().prefix());
@@ -310,7 +310,7 @@ class OtherCertificatesTest {
         assertThat(rounds(certificates, more, 1).orElseThrow().verdict()).isEqualTo(Sealing.Verdict.DEVIATED);
     }
 
-    /** A lie about one case is told where that case is shown, and keeps no other waiting. */
+    /** An invalid certificate is reported for its own case and does not block other cases. */
     @Test
     void aRefusalIsToldAndTheOthersAreAskedFor() throws Exception {
         log.tell("{\"case\":\"d\",\"v\":3}");
@@ -336,7 +336,7 @@ class OtherCertificatesTest {
         return said;
     }
 
-    /** What is answered for one case says nothing of the others. */
+    /** A bad response for one case does not affect the others. */
     @Test
     void anAnswerThatCannotBeUsedKeepsNoOtherWaiting() throws Exception {
         log.tell("{\"case\":\"d\",\"v\":3}");
@@ -360,7 +360,7 @@ class OtherCertificatesTest {
         }
     }
 
-    /** Nobody is asked on who does not answer, or wants to be left alone; but not always because of the same case. */
+    /** No response or a rate limit ends the round. The next round starts with a different case. */
     @Test
     void theNextRoundBeginsWithAnotherCase() throws Exception {
         log.tell("{\"case\":\"d\",\"v\":3}");
@@ -377,7 +377,7 @@ class OtherCertificatesTest {
         }
     }
 
-    /** A disk that is full is this node's own trouble. */
+    /** A full disk is reported as a local error. */
     @Test
     void whatCannotBeKeptHereIsNotTheWitnesssFault() throws Exception {
         log.tell("{\"case\":\"d\",\"v\":3}");
@@ -390,7 +390,7 @@ class OtherCertificatesTest {
                 .hasValueSatisfying(why -> assertThat(why).contains("cannot be stored locally"));
     }
 
-    /** After a start a node knows what it has; what somebody looks at is asked for first. */
+    /** Stored certificates survive a restart. Cases that a user views are fetched first. */
     @Test
     void whatIsKeptIsAskedForOnlyIfSomebodyLooks() throws Exception {
         log.tell("{\"case\":\"d\",\"v\":3}");

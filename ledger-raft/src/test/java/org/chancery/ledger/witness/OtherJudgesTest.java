@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node shows what a witness that others run states, if it is signed with the key that is trusted for it. */
+/** Tests that a node shows a remote witness's statement only if it is signed with that witness's trusted key. */
 class OtherJudgesTest {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -84,7 +84,7 @@ class OtherJudgesTest {
         Files.writeString(keys, "log " + ORIGIN + "\njudge court " + key + "\nneeded 1\n");
     }
 
-    /** The court reads the log by its tiles and states what it finds. */
+    /** Makes the remote witness read the log's tiles and publish its findings. */
     private void stated() {
         if (jury == null) {
             jury = court.jury(ORIGIN, () -> (leaf, record) -> leaf == 5 ? List.of(FOUND) : List.of());
@@ -133,7 +133,7 @@ class OtherJudgesTest {
         await(() -> node.lawfulness().getFirst().head().size() == 30);
     }
 
-    /** It is given up after twenty seconds. */
+    /** The request times out after twenty seconds. */
     @Test
     void oneThatDoesNotAnswerKeepsNoOtherWaiting() throws Exception {
         stated();
@@ -160,7 +160,7 @@ class OtherJudgesTest {
         }
     }
 
-    /** Before it is asked, and answers, it must not look as if it had nothing to say. */
+    /** A witness that has not responded yet must not appear to have no findings. */
     @Test
     void aTrustedJudgeThatHasNotAnsweredYetIsNamed() throws Exception {
         RemoteWitness witness =
@@ -177,7 +177,7 @@ class OtherJudgesTest {
         }
     }
 
-    /** One that answers with the same for ever looks alive. */
+    /** A witness that keeps returning the same statement would otherwise look healthy. */
     @Test
     void oneThatStatesNothingNewerIsNamed() throws Exception {
         stated();
@@ -207,7 +207,7 @@ class OtherJudgesTest {
         await(() -> node.lawfulness().isEmpty());
     }
 
-    /** The node begins without a key of its judge: with one, it would be waited for until it is asked. */
+    /** The node starts without a checker key. With one, the witness would show as pending until polled. */
     @Test
     void aWitnessThatOnlyCosignsIsMissedByNobody() throws Exception {
         node.close();
@@ -247,7 +247,7 @@ class OtherJudgesTest {
         assertThat(node.lawfulness()).isEmpty();
     }
 
-    /** Whoever sits between: another list, another signature, another witness's statement. */
+    /** Simulates a man in the middle who swaps the list, the signature or the signer. */
     @Test
     void whatIsNotAsItWasSignedIsNotShown() throws Exception {
         stated();
@@ -255,7 +255,7 @@ class OtherJudgesTest {
         node.close();
         String path = "/" + Witness.originHash(ORIGIN) + "/lawfulness";
         String list = path + "/" + said.findingsDigest().hex();
-        node = node(log.address()); // which serves what it is told to
+        node = node(log.address()); // this server returns whatever the test configures
         put(path, said.note());
         put(list, "");
         judges.cosigned(log.store().head(), view(log.store().head()));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that shows each of two witnesses a history of its own, each without a flaw: who compares finds it. */
+/** Tests that comparing checkpoints detects a log that shows two witnesses different, self-consistent histories. */
 class PeerComparisonTest {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -138,7 +138,7 @@ class PeerComparisonTest {
         assertThat(kept().inconsistencies()).isEmpty();
     }
 
-    /** One server that shows one witness first one history and then the other. */
+    /** The log shows the same witness first one history and then the other. */
     @Test
     void aLogThatChangesItsHistoryIsRefusedAndBothAreKept() throws Exception {
         shows("other");

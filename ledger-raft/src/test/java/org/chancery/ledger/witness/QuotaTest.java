@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** So many questions at once, then so many a second, each address by itself. */
+/** Tests the burst size and the per-second refill rate, which apply per address. */
 class QuotaTest {
 
     private long nanos;

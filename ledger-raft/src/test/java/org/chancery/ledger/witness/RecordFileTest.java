@@ -15,7 +15,7 @@ import org.chancery.ledger.log.SigningKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a judge remembers on the disk: newer records replace older ones, and one written in part is taken back. */
+/** Tests the checker's state file: newer records replace older ones, and partial writes are rolled back. */
 class RecordFileTest {
 
     @TempDir
@@ -30,7 +30,7 @@ class RecordFileTest {
         return folder(folder, new FileDisk(folder));
     }
 
-    /** What newer records replaced does not fill the disk. */
+    /** Compaction prevents superseded records from filling the disk. */
     @Test
     void aFileThatIsMostlyOfNoUseIsWrittenAnew() throws IOException {
         Path folder = temp.resolve("judge");
@@ -57,7 +57,7 @@ class RecordFileTest {
         }
     }
 
-    /** A disk that is full for a while. */
+    /** A disk that is temporarily full. */
     private static final class FullDisk extends PassingDisk {
         private boolean full;
 

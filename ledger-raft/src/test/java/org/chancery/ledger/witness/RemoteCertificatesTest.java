@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a witness of others certifies of a case counts only if it is its own, and about this case of this log. */
+/** Tests that a remote certificate is accepted only if its witness signed it for this case of this log. */
 class RemoteCertificatesTest {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -41,7 +41,7 @@ class RemoteCertificatesTest {
     private long last = 3;
     private Head atThree;
 
-    /** Entries 0, 2 and 3 are of case c; entry 1 is of another; 4 is the other's last. */
+    /** Entries 0, 2 and 3 belong to case c; entries 1 and 4 belong to case d. */
     @BeforeEach
     void start() throws IOException {
         log = ServedLog.start(temp, ORIGIN);
@@ -143,7 +143,7 @@ class RemoteCertificatesTest {
         refused("certificate of another case");
     }
 
-    /** Whoever hides the case's last entry, or says that it ran under another model, did not judge what stands here. */
+    /** A certificate that omits the case's last entry or names another model does not describe this log. */
     @Test
     void whatContradictsThisNodesOwnWitnessesDoesNotCount() throws Exception {
         own = Optional.of(RemoteCertificates.Course.of(court.sign(genuine(), NOON)));
@@ -155,7 +155,7 @@ class RemoteCertificatesTest {
         assertThat(fetch()).isPresent();
     }
 
-    /** Also without a witness of this process. */
+    /** This is detected even without a local witness. */
     @Test
     void whatLeavesOutTheCasesEndDoesNotCount() throws Exception {
         certified(court.statement("c", 0, 2, "followed"));
@@ -188,7 +188,7 @@ class RemoteCertificatesTest {
                 "a note");
     }
 
-    /** Whoever calls a case recorded must tell what was found, all of it, and that it was recorded. */
+    /** A "recorded" verdict must list every deviation, and the recording of each. */
     @Test
     void aRecordedCaseIsOneWhoseEveryStatedDeviationIsRecorded() throws Exception {
         log.tell("{\"case\":\"c\",\"v\":3}");

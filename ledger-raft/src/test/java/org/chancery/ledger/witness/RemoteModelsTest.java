@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Models over HTTP from a server that nobody trusts. */
+/** Tests fetching models over HTTP from an untrusted server. */
 class RemoteModelsTest {
 
     @TempDir

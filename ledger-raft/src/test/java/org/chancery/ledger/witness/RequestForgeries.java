@@ -18,8 +18,8 @@ import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.ledger.verify.SignedNote;
 
 /**
- * What a witness that has cosigned a log at one size may be asked to cosign and must not: what a forger without any key
- * makes of genuine requests, and what a log makes that lies under its own key.
+ * Generates requests that a witness must reject after cosigning a given size: genuine requests altered by an attacker
+ * without keys, and forks signed by a malicious log.
  */
 final class RequestForgeries {
 
@@ -34,8 +34,8 @@ final class RequestForgeries {
     private final Map<String, byte[]> all = new LinkedHashMap<>();
 
     /**
-     * @param last size that the witness has cosigned; its proof to a larger one has several hashes
-     * @param cosignature the witness's own line under that
+     * @param last the size that the witness has cosigned; its proof to a larger size has several hashes
+     * @param cosignature the witness's cosignature for that size
      */
     RequestForgeries(SampleLog log, int last, SignedNote.Signature cosignature, Path folder, long seed) {
         this.log = log;
@@ -56,7 +56,7 @@ final class RequestForgeries {
         nothing();
     }
 
-    /** Bodies of requests, by what was done. */
+    /** Returns the request bodies by description. */
     Map<String, byte[]> all() {
         return all;
     }
@@ -87,7 +87,7 @@ final class RequestForgeries {
             List<String> changed = new ArrayList<>(lines);
             changed.remove(i);
             add(next, "no line " + i, bytes(String.join("", changed)));
-            if (!lines.get(i).startsWith("\u2014")) { // a signature that stands there twice is a signature
+            if (!lines.get(i).startsWith("\u2014")) { // a duplicated signature is still valid
                 changed.add(i, lines.get(i));
                 changed.add(i, lines.get(i));
                 add(next, "line " + i + " twice", bytes(String.join("", changed)));
@@ -129,7 +129,7 @@ final class RequestForgeries {
         }
     }
 
-    /** Other sizes said to be the last one, and checkpoints from before it. */
+    /** Adds requests with a wrong old size, and replays of earlier checkpoints. */
     private void replays(int next) {
         for (int old = 0; old <= last + 2; old++) {
             if (old != last) {
@@ -178,7 +178,7 @@ final class RequestForgeries {
         return new SignedNote.Signature(line.name(), line.keyId(), bytes);
     }
 
-    /** Another text under the log's signature. */
+    /** Adds altered checkpoint texts under the log's original signature. */
     private void texts(int next) {
         SignedNote note = log.checkpoint(next);
         String root = log.head(next).root().base64();
@@ -201,7 +201,7 @@ final class RequestForgeries {
                 add(next, name, bytes(utf8(log.request(last, next)).replace(note.text(), text))));
     }
 
-    /** Signed by the log, and yet not an extension of what the witness knows. */
+    /** Adds checkpoints that the log signed but that do not extend the cosigned one. */
     private void lies(int next) {
         for (int truth = 0; truth < last; truth++) {
             SampleLog lie = log.lieFrom(truth);
@@ -210,9 +210,8 @@ final class RequestForgeries {
             List<Hash> proof = log.proof(last, next);
             add(next, "a lie after " + truth + ", the true proof", last, proof, lie.checkpoint(next));
         }
-        // Far more, because a proof binds a size by its shape only: the one from 7 to 14 fits 15 too (RFC 9162,
-        // 2.1.4.2).
-        // A log that signs such a size has signed two roots for it as soon as it gets there.
+        // The size must be much larger, because a proof binds a size only by its shape: the proof from 7 to 14 also
+        // fits 15 (RFC 9162, 2.1.4.2). A log that signs such a size will have signed two roots for it on reaching it.
         Head larger = new Head(1_000, log.head(next).root());
         add(next, "its root for far more", last, log.proof(last, next), log.checkpoint(larger));
     }

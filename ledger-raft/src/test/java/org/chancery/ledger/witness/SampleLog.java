@@ -12,7 +12,7 @@ import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** A log of numbered entries that can sign any of its sizes, and a second history that it may lie with. */
+/** A log of numbered entries that can sign any of its sizes and can be forked. */
 final class SampleLog {
 
     static final String ORIGIN = "log.example/main";
@@ -33,12 +33,12 @@ final class SampleLog {
         return new SampleLog(LogKey.open(folder.resolve("log.p12"), ORIGIN), size, size);
     }
 
-    /** Another history under the same key. */
+    /** Returns a different history under the same key. */
     SampleLog lie() {
         return lieFrom(0);
     }
 
-    /** Another history under the same key that has the first so many entries in common. */
+    /** Returns a different history under the same key that shares this many leading entries. */
     SampleLog lieFrom(int truth) {
         return new SampleLog(key, size, truth);
     }
@@ -59,7 +59,7 @@ final class SampleLog {
         return checkpoint(head(size));
     }
 
-    /** Signed whatever it says. */
+    /** Signs the tree head without checking it. */
     SignedNote checkpoint(Head head) {
         try {
             return SignedNote.parse(
@@ -73,7 +73,7 @@ final class SampleLog {
         return tree.consistency(from, to);
     }
 
-    /** The request that a good log makes. */
+    /** Returns the request that an honest log sends. */
     byte[] request(int from, int to) {
         return request(from, proof(from, to), checkpoint(to));
     }

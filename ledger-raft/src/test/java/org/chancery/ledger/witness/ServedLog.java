@@ -19,10 +19,10 @@ import org.chancery.ledger.LogFiles;
 import org.chancery.ledger.log.LogKey;
 import org.chancery.ledger.log.LogStore;
 
-/** A log's store served over HTTP, with whatever checkpoint the test wants it to show. */
+/** Serves a log store over HTTP, with a checkpoint that the test chooses. */
 final class ServedLog implements AutoCloseable {
 
-    /** No status: the connection is cut. */
+    /** Pseudo status: closes the connection without a response. */
     static final int CUT = 0;
 
     final LogKey key;
@@ -31,13 +31,13 @@ final class ServedLog implements AutoCloseable {
     private final HttpServer server;
     private volatile Checkpoint shown;
 
-    /** What is served at a path whatever the log has there. */
+    /** Response bodies by path, which override the log's own resources. */
     final Map<String, byte[]> other = new ConcurrentHashMap<>();
 
-    /** With what status something is answered. */
+    /** Response status overrides by path. */
     final Map<String, Integer> statuses = new ConcurrentHashMap<>();
 
-    /** Every path that was asked for. */
+    /** All requested paths, in order. */
     final List<String> asked = new CopyOnWriteArrayList<>();
 
     private ServedLog(LogKey key, LogStore store, String name, HttpServer server) {
@@ -52,7 +52,7 @@ final class ServedLog implements AutoCloseable {
         return start(LogKey.open(folder.resolve("log.p12"), origin), folder.resolve("store"), "n");
     }
 
-    /** The same log as it shows itself to somebody else: signed with its key, of one history as far as {@code name}. */
+    /** Starts a second server with the same key. Its history matches this one only if {@code name} is equal. */
     ServedLog toOthers(Path folder, String name) throws IOException {
         return start(key, folder, name);
     }
@@ -84,7 +84,7 @@ final class ServedLog implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Appends entries up to this size and shows the checkpoint. */
+    /** Appends entries up to this size and publishes the checkpoint. */
     void growTo(int size) {
         for (long i = store.head().size(); i < size; i++) {
             append(i, "{\"" + name + "\":" + i + "}");
@@ -92,7 +92,7 @@ final class ServedLog implements AutoCloseable {
         show(sign(store.head()));
     }
 
-    /** Appends one entry and shows the checkpoint. */
+    /** Appends one entry and publishes the checkpoint. */
     void tell(String record) {
         append(store.head().size(), record);
         show(sign(store.head()));

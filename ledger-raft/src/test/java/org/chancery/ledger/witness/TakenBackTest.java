@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a witness signed of a case and what does not count, beside what counted before. */
+/** Tests how a witness's rejected certificate affects the certificates accepted earlier. */
 class TakenBackTest {
 
     private static final String ORIGIN = "chancery.example/main";
@@ -95,7 +95,7 @@ class TakenBackTest {
         }
     }
 
-    /** Whoever saw a deviation is not outvoted, even if it saw it in entries that are not shown here. */
+    /** A reported deviation cannot be outvoted, even if it concerns entries that this node does not show. */
     @Test
     void aDeviationIsHeardThoughItDoesNotCount() throws MalformedTextException {
         Sealing sealing = on(1, signed(court, "c", "deviated", 2));

@@ -10,13 +10,13 @@ import org.chancery.ledger.JudgeMemory;
 import org.chancery.ledger.Judgement;
 
 /**
- * A judge whose every word depends on all that it was given: of each entry, whose text is a name, it says how often it
- * came, how often that name did, and what the entry was in which it came before. Holds no name in memory.
+ * A checker whose findings depend on all earlier entries. Each entry is a name, and its finding gives the total count,
+ * that name's count and its previous entry. Names are held only in the state store.
  */
 final class TallyJudge implements Judge {
 
     private final String rules;
-    /** Entries it was given. */
+    /** The indexes of the checked entries. */
     private final List<Long> given;
 
     private JudgeMemory memory;
@@ -63,7 +63,7 @@ final class TallyJudge implements Judge {
                 new Judgement.Deviation(name, leaf, "e", total + " in all, " + times + " of it, after " + before));
     }
 
-    /** What one says that holds everything in its head. */
+    /** Computes the expected findings in memory. */
     static List<Judgement> expected(List<String> entries) {
         List<Judgement> all = new ArrayList<>();
         for (int leaf = 0; leaf < entries.size(); leaf++) {

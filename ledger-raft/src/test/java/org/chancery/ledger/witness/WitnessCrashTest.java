@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A witness dies at each step by which it keeps a checkpoint, before or after the step, killed or without power. What it
- * had answered it knows afterwards; what it had not answered, it knows or not, never anything between.
+ * Crashes a witness before and after each step of persisting a checkpoint, with and without power loss. An acknowledged
+ * checkpoint must survive. An unacknowledged one must be either complete or absent.
  */
 class WitnessCrashTest {
 
@@ -82,7 +82,7 @@ class WitnessCrashTest {
         }
     }
 
-    /** @return how many of {@link #SIZES} were cosigned and answered */
+    /** @return how many of {@link #SIZES} were cosigned and acknowledged */
     private static int runUntilDead(SampleLog log, Path folder, FaultyDisk disk) {
         Witness witness = open(log, folder, disk);
         int answered = 0;
@@ -108,7 +108,7 @@ class WitnessCrashTest {
             long size = kept.head().size();
             assertThat(size).isIn(last, next);
             if (answered > 0) {
-                // Whoever got the last cosignature would hold proof against the witness if it signed this.
+                // Signing this fork would give any holder of the last cosignature proof against the witness.
                 Answer lie = witness.add(log.lie().request((int) size, 12));
                 assertThat(lie).isEqualTo(new Answer.Refused(Answer.Reason.NOT_CONSISTENT));
             }

@@ -20,10 +20,7 @@ import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A witness against the forger: what it is asked to cosign, what it reads of a log that it follows, what its peers show
- * it, and the models that it judges by.
- */
+/** Tests a witness against forged cosigning requests, log resources, peer checkpoints and models. */
 class WitnessForgerTest {
 
     private static final int LAST = 7;
@@ -75,7 +72,7 @@ class WitnessForgerTest {
         }
     }
 
-    /** Checkpoint and tiles come from a server that may change every bit of them. */
+    /** The checkpoint and tiles come from a server that can alter any bit. */
     @Test
     void whatTheLogDidNotSignIsNotCosignedByWhoFollowsIt() throws Exception {
         try (ServedLog log = ServedLog.start(temp, "log.example")) {
@@ -105,7 +102,7 @@ class WitnessForgerTest {
         System.out.println("WitnessForgerTest: 150 checkpoints of a server, none cosigned");
     }
 
-    /** A proof is computed from tiles; a changed one proves nothing, and accuses nobody. */
+    /** Proofs are computed from tiles. An altered tile gives no valid proof, and no evidence against the log. */
     @Test
     void changedTilesMakeNoProof() throws Exception {
         try (ServedLog log = ServedLog.start(temp, "log.example");
@@ -193,7 +190,7 @@ class WitnessForgerTest {
         return flipped;
     }
 
-    /** One bit of every 32 bytes, so that no hash is as it was. */
+    /** Flips one bit in every 32 bytes, so that every hash changes. */
     private byte[] scrambled(byte[] bytes) {
         byte[] scrambled = Arrays.copyOf(bytes, bytes.length);
         for (int at = 0; at < bytes.length; at += 32) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a witness remembers: through restarts, with its files spoilt, under requests that come at once. */
+/** Tests a witness's stored state across restarts, file corruption and concurrent requests. */
 class WitnessMemoryTest {
 
     @TempDir
@@ -99,7 +99,7 @@ class WitnessMemoryTest {
         assertThatThrownBy(this::open).isInstanceOf(LedgerException.Unavailable.class);
     }
 
-    /** The race of the specification: whatever arrives at once, sizes never go back. */
+    /** The race described in the specification: concurrent requests must never reduce the cosigned size. */
     @Test
     void requestsAtOnceNeverRollItBack() throws Exception {
         int clients = 8;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code ./chancery witness} as a process of its own; a foreign program reads what it cosigned. */
+/** Runs {@code ./chancery witness} as a separate process, and verifies its cosignatures with third-party code. */
 @Tag(Suite.INTEROP)
 class WitnessProcessIT {
 
@@ -62,7 +62,7 @@ class WitnessProcessIT {
         log.close();
     }
 
-    /** Go's note package opens what our process cosigned and served; killed, the process remembers it. */
+    /** Go's note package verifies the served cosignature, and the witness's state survives a kill. */
     @Test
     @Requires(Tool.GO)
     void itCosignsServesAndRemembersThroughAKill() throws Exception {
@@ -97,7 +97,7 @@ class WitnessProcessIT {
         assertThat(lied.output).contains("REFUSED").contains("PROOF OF A LIE");
     }
 
-    /** A peer that cannot be compared may have been shown another history: that is no agreement. */
+    /** A peer that cannot be compared may have seen another history, so it does not count as agreeing. */
     @Test
     void aPeerThatCannotBeComparedIsNoAgreement() throws Exception {
         String key = log.key.verifierKey().text();
@@ -213,7 +213,7 @@ class WitnessProcessIT {
             this.address = listening.group();
         }
 
-        /** Reads on to the first line with this text. */
+        /** Reads up to the first line that contains this text. */
         String line(String text) throws IOException {
             StringBuilder read = new StringBuilder();
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {

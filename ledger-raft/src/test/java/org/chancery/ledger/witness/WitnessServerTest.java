@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** C2SP tlog-witness over HTTP: statuses, types of content, and a log that asks a witness of others. */
+/** Tests C2SP tlog-witness over HTTP: status codes, content types, and a log that calls a remote witness. */
 class WitnessServerTest {
 
     private static final int PATIENCE_MILLIS = 60_000;
@@ -145,7 +145,7 @@ class WitnessServerTest {
                 .doesNotContain("\ncompared");
     }
 
-    /** What a question costs is a look at the disk: one address may not ask without end. */
+    /** Each request costs a disk read, so requests are rate-limited per address. */
     @Test
     void whoAsksForTooManyCertificatesIsToldToWait() throws Exception {
         String path = "/" + Witness.originHash(SampleLog.ORIGIN) + "/certificates/" + "0".repeat(64);
@@ -160,8 +160,8 @@ class WitnessServerTest {
     }
 
     /**
-     * It is answered once it is too long, whatever is still to come. The client sends no more than that: one that goes
-     * on may find the connection reset before it has read the answer, which is as lawful.
+     * The server responds as soon as the body exceeds the limit. The client stops there, because sending more could
+     * legitimately reset the connection before it reads the response.
      */
     @Test
     void aRequestWithoutEndIsCutOff() throws Exception {
@@ -183,7 +183,7 @@ class WitnessServerTest {
         assertThat(kept()).isNotEqualTo(before);
     }
 
-    /** The witness's files with what is in them. */
+    /** Returns the content of the witness's files by path. */
     private Map<String, String> kept() throws IOException {
         Map<String, String> kept = new TreeMap<>();
         try (Stream<Path> files = Files.walk(temp.resolve("witness"))) {
@@ -194,7 +194,7 @@ class WitnessServerTest {
         return kept;
     }
 
-    /** The other side: the log asks over HTTP, learns from a 409 where the witness is, and takes only its own line. */
+    /** The client side: the log learns the witness's size from a 409, and accepts only that witness's line. */
     @Test
     void aLogBringsAWitnessOfOthersUpToDate() throws Exception {
         post(log.request(0, 3));
@@ -225,13 +225,13 @@ class WitnessServerTest {
                 pace);
     }
 
-    /** Receipts would be made of it, under a key that may have been stolen. */
+    /** Otherwise receipts would be issued under a key that may have been stolen. */
     @Test
     void whatIsCosignedAfterItsKeyHasEndedIsNotShown() throws Exception {
         try (Cosigning cosigning = asking(Cosigning.PACE)) {
             cosigning.signedWith(List.of(
                     LogKey.open(temp.resolve("next.p12"), SampleLog.ORIGIN).verifierKey()));
-            for (int size : new int[] {8, 9}) { // the second round begins when the first has ended
+            for (int size : new int[] {8, 9}) { // the second round starts after the first has finished
                 cosigning.offer(checkpoint(size), view());
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
                 while (cosigning.status().getFirst().head().size() < size) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** C2SP tlog-witness, "add-checkpoint": rule by rule. */
+/** Tests each rule of "add-checkpoint" in C2SP tlog-witness. */
 class WitnessTest {
 
     private static final Instant NOW = Instant.parse("2026-11-24T02:00:00.789Z");

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 
-/** What the witness says has words in both languages. */
+/** Tests that every witness message exists in both languages. */
 class WordsTest {
 
     @Test

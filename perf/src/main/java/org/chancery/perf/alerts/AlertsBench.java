@@ -19,13 +19,13 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.SyntheticCity;
 
 /**
- * {@code ./chancery bench alerts [DAYS [SEED [DEVICES]]]}: labelled days of the synthetic town, through the twin's own
- * rules of quality, its watch and the shipped tables. No broker, journal or engine runs: their delays are seconds, and
- * {@code bench ingest} measures them.
+ * {@code ./chancery bench alerts [DAYS [SEED [DEVICES]]]}: runs labelled days of the synthetic city through the twin's
+ * quality checks, alert rules and shipped tables. No broker, journal or engine runs; they add seconds of delay, which
+ * {@code bench ingest} measures.
  */
 public final class AlertsBench {
 
-    /** @param nanos of processor time in the twin's code */
+    /** @param nanos the CPU time spent in the twin's code */
     record Result(Score score, long readings, long nanos) {}
 
     private AlertsBench() {}
@@ -63,7 +63,7 @@ public final class AlertsBench {
         return new Result(score, readings, nanos);
     }
 
-    /** As {@link Dispatch#decide} answers. */
+    /** Evaluates a shipped table, like {@link Dispatch#decide}. */
     private static Dispatch.Answer shipped(String decision, Map<String, Object> inputs) {
         try (InputStream in = AlertsBench.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
             byte[] file = in.readAllBytes();

@@ -16,15 +16,15 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
 /**
- * What a town's devices report while its episodes happen: daily curves, noise, and one message in a hundred lost.
- * Replays and shifted clocks come as the faults that the intake makes of them.
+ * Generates device reports for a set of episodes, with daily curves, noise and 1 % message loss. Replays and clock skew
+ * appear as the faults that ingest would record.
  */
 final class Days {
 
     static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
     static final Instant START = LocalDate.of(2027, 3, 1).atStartOfDay(ZONE).toInstant();
 
-    /** Seconds; no device reports more often here. */
+    /** The shortest reporting period in this benchmark. */
     static final int STEP = 30;
 
     record Messages(List<Reading> readings, List<Fault> faults) {}
@@ -86,7 +86,7 @@ final class Days {
         };
     }
 
-    /** A signal's cycle of 90 seconds shows in it. */
+    /** Generates traffic values, modulated by a 90-second signal cycle. */
     private Map<String, Object> traffic(Entity detector, long second) {
         double hour = hour(second);
         double usual = 3 + 8 * around(hour, 13, 5) + 11 * around(hour, 8, 1) + 11 * around(hour, 18, 1.2);
@@ -100,7 +100,7 @@ final class Days {
                 Terms.SPEED, round(Math.max(2, 50 - 0.6 * level), 10));
     }
 
-    /** Each station is off by up to 4 %. */
+    /** Generates air values. Each station has a bias of up to 4 %. */
     private Map<String, Object> air(Entity station, long second) {
         double usual = 70 + 25 * Math.sin(second / 40_000.0) + 10 * around(hour(second), 8, 2);
         double level = under(station.links(Terms.IN_DISTRICT), usual, second, 1_800);
@@ -132,7 +132,7 @@ final class Days {
         return Map.of(Terms.POWER, round(power, 1_000), Terms.ENERGY, round(count, 1_000));
     }
 
-    /** The level in a corridor or a district. */
+    /** Returns the level in a corridor or district, including any active episode. */
     private double under(List<String> place, double usual, long second, double ramp) {
         Episode episode = place.isEmpty() ? null : happening.get(place.getFirst());
         return episode == null ? usual : usual + (episode.strength() - usual) * episode.share(second, ramp);

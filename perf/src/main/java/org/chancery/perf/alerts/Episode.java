@@ -7,17 +7,17 @@ import java.util.function.Predicate;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** Something that truly happens. Times are seconds since the first midnight. */
+/** A ground-truth event. Times are seconds since the first midnight. */
 record Episode(Kind kind, String subject, long from, long until, double strength) {
 
     static final int HOUR = 3_600;
     static final int DAY = 24 * HOUR;
     static final String TOWN = "town";
 
-    /** Between two episodes of one subject, so that it is clear which an alert is about. */
+    /** Separates episodes of one subject, so that each alert can be attributed to one. */
     private static final int APART = HOUR / 2;
 
-    /** Each kind so often a day, at random; those of different subjects overlap as they happen to. */
+    /** Generates random episodes at each kind's daily rate. Episodes of different subjects may overlap. */
     static List<Episode> of(List<Entity> town, int days, Random random) {
         List<Episode> all = new ArrayList<>();
         for (Kind kind : Kind.values()) {
@@ -53,7 +53,7 @@ record Episode(Kind kind, String subject, long from, long until, double strength
         return from <= second && second < until;
     }
 
-    /** From 0 to 1 and back: what lasts comes and goes gradually, over so many seconds at most. */
+    /** Returns the intensity from 0 to 1. Long episodes ramp up and down, over at most the given seconds. */
     double share(long second, double ramp) {
         return until - from < 6 * 60 || kind == Kind.PLUME
                 ? 1

@@ -3,8 +3,8 @@ package org.chancery.perf.alerts;
 import java.util.Locale;
 
 /**
- * What happens in the labelled days, and which alert an operator would want for it. The labels know nothing of the
- * tables: some of what deserves an alert lies below their thresholds, and some of what does not looks just like a breach.
+ * The kinds of episode, with the alert that an operator would expect. Labels are independent of the rule tables: some
+ * episodes deserve an alert but stay below the thresholds, and some harmless ones look like a breach.
  */
 enum Kind {
     // Strength is the occupancy in per cent.
@@ -32,7 +32,7 @@ enum Kind {
     METER_CREEPS_BACK("meter-backwards", Target.METER, 1, 120, 300, 0.03, 0.2),
     METER_EXCHANGED("", Target.METER, 0.5, 2, 2, 0, 0),
 
-    // Strength is what is added to the true value; of a drift, in an hour.
+    // Strength is the offset added to the true value; for a drift, per hour.
     DETECTOR_SPOOFED("spoofed", Target.ENTRY, 2, 15, 60, 45, 70),
     DETECTOR_NUDGED("spoofed", Target.ENTRY, 1, 15, 60, 8, 20),
     STATION_SPOOFED("spoofed", Target.STATION, 1, 30, 120, 150, 250),
@@ -62,7 +62,7 @@ enum Kind {
         ANY
     }
 
-    /** Empty if no alert is wanted. */
+    /** The expected rule; empty if no alert is expected. */
     final String rule;
 
     final Target target;
@@ -72,7 +72,10 @@ enum Kind {
     final double weakest;
     final double strongest;
 
-    /** @param shortest and {@code longest} in minutes */
+    /**
+     * @param shortest the minimum duration
+     * @param longest the maximum duration
+     */
     Kind(String rule, Target target, double aDay, double shortest, double longest, double weakest, double strongest) {
         this.rule = rule;
         this.target = target;

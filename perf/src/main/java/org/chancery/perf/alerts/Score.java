@@ -17,8 +17,8 @@ import org.chancery.twin.DryRun;
 import org.chancery.twin.Terms;
 
 /**
- * Alerts against the truth. One is right if it is raised during an episode of its subject that wants that very rule, or
- * within ten minutes of its end: an alert for a faulty device under another rule is wrong.
+ * Scores alerts against the ground truth. An alert is correct if it is raised during, or within ten minutes after, an
+ * episode of its subject that expects that rule. An alert for a faulty device under another rule is a false positive.
  */
 final class Score {
 
@@ -29,7 +29,7 @@ final class Score {
 
     record Raised(String rule, String subject, long at) {}
 
-    /** @param delays seconds from the beginning of each episode that was found to its first alert, ascending */
+    /** @param delays the seconds from the start of each detected episode to its first alert, ascending */
     record Line(String rule, int episodes, int alerts, long right, List<Long> delays) {
 
         double precision() {
@@ -93,7 +93,7 @@ final class Score {
                 delays);
     }
 
-    /** Of each kind that wants an alert, how many got none. */
+    /** Counts the episodes that expected an alert but got none, by kind. */
     Map<Kind, Long> missed() {
         return episodes.stream()
                 .filter(episode ->
@@ -101,7 +101,7 @@ final class Score {
                 .collect(groupingBy(Episode::kind, TreeMap::new, counting()));
     }
 
-    /** Wrong alerts, by their rule and what was happening to their subject. */
+    /** Counts false positives, by rule and by the subject's episode at the time. */
     Map<String, Long> wrong() {
         return raised.stream()
                 .filter(alert -> !isRight(alert))

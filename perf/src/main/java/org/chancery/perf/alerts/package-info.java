@@ -1,2 +1,2 @@
-/** Precision and recall of the city's rules on days whose truth is known (ADR 0052). */
+/** Measures the precision and recall of the alert rules on labelled data (ADR 0052). */
 package org.chancery.perf.alerts;

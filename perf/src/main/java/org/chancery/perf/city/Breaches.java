@@ -26,12 +26,12 @@ import org.chancery.twin.TwinNode;
 import org.chancery.twin.Uplink;
 
 /**
- * Corridors that jam, one after the other. Each has one detector, which reports a full road twice: the second report, when
- * the shipped table's debounce has passed, completes the breach, and the time runs from the moment that it bears.
+ * Jams corridors one after another and measures alert latency. Each corridor's detector reports congestion twice. The
+ * second report, after the shipped table's debounce, completes the breach, and latency is measured from its timestamp.
  */
 final class Breaches implements AutoCloseable {
 
-    /** The debounce of {@code ctt-watch}, and a pane of its window. */
+    /** The debounce of {@code ctt-watch} plus one pane of its window. */
     static final Duration DEBOUNCE = Duration.ofSeconds(186);
 
     private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(4);
@@ -67,7 +67,7 @@ final class Breaches implements AutoCloseable {
         timer.scheduleWithFixedDelay(() -> look(engine), 0, 50, TimeUnit.MILLISECONDS);
     }
 
-    /** The first is complete after {@link #DEBOUNCE}, the last within the span that follows. */
+    /** Schedules the breaches. The first completes after {@link #DEBOUNCE}, the rest within the following span. */
     void begin(Duration span) {
         for (int i = 0; i < detectors.size(); i++) {
             Entity detector = detectors.get(i);
@@ -106,7 +106,7 @@ final class Breaches implements AutoCloseable {
         return until(opened);
     }
 
-    /** @param pinned by the alert's id */
+    /** @param pinned when each alert appeared on the map, by alert id */
     Latencies toMap(Map<String, Instant> pinned) {
         Map<String, Instant> bySubject = new HashMap<>();
         pinned.forEach((alert, at) ->

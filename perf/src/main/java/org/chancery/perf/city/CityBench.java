@@ -32,10 +32,10 @@ import org.chancery.twin.SyntheticCity;
 import org.chancery.twin.Terms;
 
 /**
- * {@code bench city [SEEDS [FIRST]]}: the closed loop on SUMO. Each seed is lived through three times: congested with
- * nobody watching, congested under a whole node, and calm under a whole node. Every trip that sets out within the hour
- * counts, from the wish to set out; one that is not finished then, with the least that it can take. Two more mornings
- * have devices that lie, and a signal that refuses. Ends with status 1 if an aim is missed.
+ * {@code bench city [SEEDS [FIRST]]}: measures the closed control loop on SUMO. Each seed runs three times: congested
+ * without a twin, congested with a full node, and calm with a full node. Every trip that starts within the hour counts
+ * from its intended departure; unfinished trips count with their minimum duration. Two more runs inject faulty devices
+ * and a signal that rejects commands. Exits with status 1 if a target is missed.
  */
 public final class CityBench {
 
@@ -177,7 +177,7 @@ public final class CityBench {
         }
     }
 
-    /** One invents a jam, one repeats itself, one dates its reports back, and one's messages are sent again. */
+    /** Runs with four faulty devices: one fakes a jam, one is stuck, one backdates its reports, and one is replayed. */
     private void lying(long seed) throws Exception {
         List<String> entries = devices(seed, it -> it.value(Terms.ENTRY).equals(Optional.of(true)));
         try (Morning morning = new Morning(setup(seed, false), fresh())) {

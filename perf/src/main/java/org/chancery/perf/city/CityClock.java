@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Stands until the bench moves it on. */
+/** A clock that advances only when the benchmark ticks it. */
 final class CityClock extends Clock {
 
     private final AtomicReference<Instant> now;
     private final ZoneId zone;
 
-    /** A working day's morning. */
+    /** Starts on the morning of a working day. */
     CityClock() {
         this(new AtomicReference<>(Instant.parse("2026-12-01T00:00:00Z")), ZoneId.of("Asia/Shanghai"));
     }

@@ -26,16 +26,16 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.TwinNode;
 
 /**
- * {@code bench ingest [RATE [SECONDS]]}: the whole application, with its three voters, takes readings of 10,000 devices
- * while corridors jam and an operator's Chromium shows the map; then the rate is raised until it bends. Devices, node and
- * browser share this machine. Ends with status 1 if an aim is missed.
+ * {@code bench ingest [RATE [SECONDS]]}: the whole application, with three voters, ingests readings from 10,000 devices
+ * while corridors jam and Chromium shows the operator's map. The rate is then raised until saturation. Devices, node
+ * and browser share this machine. Exits with status 1 if a target is missed.
  */
 public final class IngestBench {
 
     private static final Actor ADMINISTRATOR =
             new Actor("p-admin", "office", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
 
-    /** As many as have their pins on the map at once. */
+    /** The number of alert pins that the map shows at once. */
     private static final int BREACHES = 50;
 
     private static final Duration STAGE = Duration.ofSeconds(15);
@@ -53,7 +53,7 @@ public final class IngestBench {
         while (!twin.intake().standing().taking()) {
             Thread.sleep(100);
         }
-        List<Entity> town = SyntheticCity.entities(1, 10_240); // the traffic's and the air's own stay silent
+        List<Entity> town = SyntheticCity.entities(1, 10_240); // traffic and air devices stay silent
         twin.journal().append(town.stream().map(Event.Described::new).toList());
         devices = town.stream()
                 .filter(it -> it.type().equals(Terms.METER) || it.type().equals(Terms.LAMP))
@@ -140,7 +140,7 @@ public final class IngestBench {
         aim(times.count() == BREACHES && times.percentile(0.99) < aimSeconds * 1_000, "breach " + what);
     }
 
-    /** The intake's count, and for a sample of the devices what the history really holds. */
+    /** Checks the ingest count, and the stored history of a sample of devices. */
     private void count(Load load) {
         Intake.Standing intake = twin.intake().standing();
         List<Entity> open =
@@ -175,7 +175,7 @@ public final class IngestBench {
         return size(folder.resolve("data").toFile());
     }
 
-    /** Files come and go meanwhile, which {@code java.io} does not mind. */
+    /** Sums file sizes with {@code java.io}, which tolerates concurrent creation and deletion. */
     private static long size(File file) {
         File[] within = file.listFiles();
         return within == null

@@ -23,15 +23,18 @@ import org.chancery.twin.Intake;
 import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink;
 
-/** Lamps and meters report behind four gateways, one value in each authenticated message, ten publishes a second each. */
+/**
+ * Sends lamp and meter readings through four gateways, each publishing ten times a second, with one value per
+ * authenticated message.
+ */
 final class Load implements AutoCloseable {
 
     private static final int GATEWAYS = 4;
     private static final long TURN_NANOS = Duration.ofMillis(100).toNanos();
 
     /**
-     * @param acknowledged publishes, from when each was due until it was committed
-     * @param processor that making and signing them took
+     * @param acknowledged the latency of each publish, from its scheduled time to its commit
+     * @param processor the CPU time spent creating and signing messages
      */
     record Sent(long readings, Duration took, Latencies acknowledged, Duration processor) {
 
@@ -51,7 +54,7 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** What is held back is made up for, as far as the time lasts. */
+    /** Sends at this rate, catching up after backpressure as far as the time allows. */
     Sent send(int perSecond, Duration span) throws InterruptedException, ExecutionException {
         Latencies acknowledged = new Latencies();
         AtomicLong processor = new AtomicLong();
@@ -107,7 +110,7 @@ final class Load implements AutoCloseable {
             return turns * eachTurn;
         }
 
-        /** Of a meter a count that rises; of a lamp a power that breaks no rule by day or night. */
+        /** Creates a rising total for a meter, or a lamp power that breaches no rule by day or night. */
         private Uplink.Report report() {
             Entity device = devices.get(next++ % devices.size());
             long count =

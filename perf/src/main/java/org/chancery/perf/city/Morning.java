@@ -32,15 +32,15 @@ import org.chancery.twin.TwinConfig;
 import org.chancery.twin.TwinNode;
 
 /**
- * A simulated town under a whole node: three voters, engine, twin, MQTT over TLS. Nobody touches it but its own rules and
- * cases. Its time runs up to 120 times as fast as the wall's, which makes the rules seem slower than they are; but with the
- * wall's while a case opens, reads, simulates or gives orders, so that these take what they really take.
+ * A simulated city controlled only by the rules and cases of a full node: three voters, engine, twin, and MQTT over
+ * TLS. Time runs up to 120 times faster than real time, which makes the rules appear slower than they are. It drops to
+ * real time while a case opens, reads, simulates or sends commands, so those take their true duration.
  */
 final class Morning implements AutoCloseable {
 
     static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
-    /** Steps of P19 for which the jam does not wait. */
+    /** The traffic relief steps that run in real time, because the jam does not wait for them. */
     private static final Set<String> AT_WORK = Set.of("read", "whatIf", "order", "takeBack", "inspect");
 
     private static final int FASTER = 120;
@@ -77,7 +77,7 @@ final class Morning implements AutoCloseable {
         return twin.simulated().orElseThrow();
     }
 
-    /** Until so long after its beginning, or until {@code done}. */
+    /** Runs until this much simulated time has passed since the start, or until {@code done}. */
     void run(Duration until, BooleanSupplier done) throws InterruptedException {
         while (since(clock.instant()).compareTo(until) < 0 && !done.getAsBoolean()) {
             long real = System.nanoTime();
@@ -109,7 +109,7 @@ final class Morning implements AutoCloseable {
         return Duration.between(began, moment);
     }
 
-    /** Every one that has stood, as it was last seen. */
+    /** Returns every alert that has been active, in its last observed state. */
     Collection<Alert> alerts() {
         return alerts.values();
     }
@@ -130,7 +130,7 @@ final class Morning implements AutoCloseable {
         return engine;
     }
 
-    /** What a witness's judge, reading the whole main ledger, does not call lawful. */
+    /** Runs a witness's conformance checker over the main ledger and returns all findings other than conformant. */
     List<Judgement> objections() {
         Judge judge = engine.judge();
         return engine.ledger().leaves(0, engine.ledger().head().size()).stream()

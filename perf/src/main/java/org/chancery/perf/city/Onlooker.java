@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A city operator's Chromium with the map open, which notes when each alert's pin appears. It speaks DevTools' protocol
- * itself: Playwright would add 200 MB to what {@code chancery run} fetches.
+ * Opens the operator's map in Chromium and records when each alert pin appears. Uses the DevTools protocol directly,
+ * because Playwright would add 200 MB to the downloads of {@code chancery run}.
  */
 final class Onlooker implements WebSocket.Listener, AutoCloseable {
 
@@ -122,7 +122,7 @@ final class Onlooker implements WebSocket.Listener, AutoCloseable {
         return null;
     }
 
-    /** By the alert's id. */
+    /** Returns when each pin appeared, by alert id. */
     Map<String, Instant> pinned() throws IOException, InterruptedException {
         Map<String, Instant> pinned = new HashMap<>();
         evaluate("window.pinned")

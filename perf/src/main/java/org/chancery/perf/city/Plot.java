@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.SimulatedCity.Way;
 
-/** Trips by the time at which they set out, as SVG: a line for each seed, without action and with. */
+/** An SVG chart of trip time by departure time, with lines for each seed with and without intervention. */
 final class Plot {
 
     private static final int WIDTH = 380;
     private static final int HEIGHT = 240;
     private static final int MINUTES = 60;
-    /** Minutes that one point is the mean of. */
+    /** The period averaged into one point. */
     private static final int STEP = 3;
 
     private static final String WITHOUT = "#b3261e";

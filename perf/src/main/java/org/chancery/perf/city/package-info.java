@@ -1,2 +1,2 @@
-/** The city through the whole node: whether its cases relieve a jam, and how many readings it takes. */
+/** End-to-end city benchmarks: congestion relief by cases, and ingest throughput. */
 package org.chancery.perf.city;

@@ -2,7 +2,7 @@ package org.chancery.perf.cluster;
 
 import java.util.Locale;
 
-/** What people do in the course of a case. All but looking is a transition. */
+/** A client's action on a case. All except finding a task are transitions. */
 enum Act {
     FILE,
     FIND,
@@ -13,7 +13,7 @@ enum Act {
         return this != FIND;
     }
 
-    /** The word for it in a question to a {@link LoadedNode}. */
+    /** Returns the action's name in requests to a {@link LoadedNode}. */
     String word() {
         return name().toLowerCase(Locale.ROOT);
     }

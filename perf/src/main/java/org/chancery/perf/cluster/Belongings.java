@@ -5,8 +5,8 @@ import java.util.Deque;
 import java.util.concurrent.Callable;
 
 /**
- * What a run has started and made. It is ended in the reverse order, also if the run fails or is broken off: servers of
- * PostgreSQL would outlive it.
+ * The resources of a run. They are closed in reverse order, even on failure or abort, since PostgreSQL servers would
+ * otherwise outlive the run.
  */
 final class Belongings implements AutoCloseable {
 
@@ -18,7 +18,7 @@ final class Belongings implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(atExit);
     }
 
-    /** Starts or makes something that is ended by closing it. */
+    /** Opens a resource and registers it for closing. */
     synchronized <T extends AutoCloseable> T open(Callable<T> opening) throws Exception {
         if (brokenOff) {
             throw new IllegalStateException("the run was broken off");
@@ -28,13 +28,13 @@ final class Belongings implements AutoCloseable {
         return thing;
     }
 
-    /** What has belongings. */
+    /** Code that uses these resources. */
     @FunctionalInterface
     interface Run {
         void with(Belongings belongings) throws Exception;
     }
 
-    /** Makes a run. What fails while the process is ending fails because of that, and is not told. */
+    /** Runs the body and closes its resources. Failures during JVM shutdown are caused by it and are suppressed. */
     static void during(Run run) throws Exception {
         try (Belongings belongings = new Belongings()) {
             try {
@@ -49,7 +49,7 @@ final class Belongings implements AutoCloseable {
 
     private void breakOff() {
         brokenOff = true;
-        // Whoever waits for one of them to start holds the lock, and waits no longer.
+        // A thread that waits for a child process to start holds the lock; killing the children releases it.
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
         end();
     }
@@ -70,7 +70,7 @@ final class Belongings implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
-            return; // the hook does it
+            return; // the shutdown hook closes them
         }
         end();
     }

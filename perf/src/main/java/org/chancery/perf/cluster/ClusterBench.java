@@ -16,8 +16,9 @@ import org.chancery.perf.faults.Victims;
 import org.chancery.testkit.Tool;
 
 /**
- * {@code ./chancery bench cluster [clients [seconds [rounds]]]}: three nodes on this machine beside Operaton alone, on one
- * PostgreSQL server and on one with two synchronous replicas. The same people work at one after the other, in blocks.
+ * {@code ./chancery bench cluster [clients [seconds [rounds]]]}: compares three local nodes with standalone Operaton,
+ * both on a single PostgreSQL server and on one with two synchronous replicas. The same workload runs against each in
+ * alternating blocks.
  */
 public final class ClusterBench {
 
@@ -32,9 +33,9 @@ public final class ClusterBench {
     private final PrintStream out;
 
     /**
-     * @param seconds of a block
-     * @param warming of each side, at most
-     * @param settings of every engine's JVM
+     * @param seconds the length of a block
+     * @param warming the maximum warm-up per system
+     * @param settings the JVM options for every engine
      */
     ClusterBench(int clients, int seconds, int rounds, Duration warming, List<String> settings, PrintStream out) {
         this.warming = warming;
@@ -45,7 +46,7 @@ public final class ClusterBench {
         this.out = out;
     }
 
-    /** Ends the process with status 2 if it cannot be done here. */
+    /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
     public static void run(String[] arguments) throws Exception {
         List<Integer> size = Sizes.of("cluster [CLIENTS [SECONDS of a block [ROUNDS]]]", arguments, 8, 15, 5);
         if (!Tool.POSTGRESQL.isAvailable()) {
@@ -59,7 +60,7 @@ public final class ClusterBench {
         Belongings.during(belongings -> bench.compare(belongings).print(System.out));
     }
 
-    /** Starts all sides, lets people work at them in turn, and at last replays the cluster's ledger. */
+    /** Starts all systems, runs the workload against each in turn, and finally replays the cluster's ledger. */
     Comparison compare(Belongings belongings) throws Exception {
         Path folder = Files.createTempDirectory("chancery-bench");
         belongings.open(() -> () -> Victims.delete(folder));
@@ -95,7 +96,7 @@ public final class ClusterBench {
         return new Comparison(sides, tallies, replay(sides.getFirst(), executed));
     }
 
-    /** @return transitions in a second */
+    /** @return transitions per second */
     private static Spread replay(Side cluster, long executed) throws IOException, InterruptedException {
         double[] rates = new double[REPLAYS];
         for (int i = 0; i < REPLAYS; i++) {
@@ -104,7 +105,7 @@ public final class ClusterBench {
         return Spread.of(rates);
     }
 
-    /** Of the first node that stands by when it is asked: the lead may move between two replays. */
+    /** Times a replay on the first node that is a standby, since leadership may move between replays. */
     private static double replaySeconds(Side cluster) throws IOException, InterruptedException {
         long end = System.nanoTime() + Side.PATIENCE.toNanos();
         for (int node = 0; System.nanoTime() < end; node++) {

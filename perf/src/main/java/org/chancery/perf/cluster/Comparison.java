@@ -9,25 +9,28 @@ import org.chancery.perf.Latencies;
 import org.chancery.perf.Spread;
 
 /**
- * What came of a run.
+ * The result of a cluster benchmark.
  *
- * @param sides the cluster first, then Operaton alone on one server
- * @param tallies of the sides, in their order
- * @param replayed transitions that a node without a database replayed in a second
+ * @param sides the cluster first, then standalone Operaton on a single server
+ * @param tallies the statistics of each system, in the same order
+ * @param replayed the transitions per second replayed into an empty database
  */
 record Comparison(List<Side> sides, List<Tally> tallies, Spread replayed) {
 
-    /** Of the cluster's rate to that of each other side. */
+    /** The target ratios of the cluster's throughput to that of each other system. */
     private static final List<Double> AIMS = List.of(0.5, 1.0);
 
     private static final double REPLAY_AIM = 5;
 
-    /** How much faster a ledger is replayed than it came to be. */
+    /** Returns how many times faster the ledger is replayed than it was written. */
     double replayAgainstExecution() {
         return replayed.median() / tallies.getFirst().perSecond().median();
     }
 
-    /** The same against Operaton alone, which has the processors to itself: three nodes that share them execute slowly. */
+    /**
+     * Compares replay with standalone Operaton, which has all CPUs to itself; three nodes that share them execute
+     * slowly.
+     */
     double replayAgainstOperaton() {
         return replayed.median() / tallies.get(1).perSecond().median();
     }

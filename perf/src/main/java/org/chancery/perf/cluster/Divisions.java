@@ -10,10 +10,13 @@ import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.Work;
 import org.chancery.perf.gate.P01Load;
 
-/** P01 knows three divisions, and each shard needs one: further ones are made up, in which every address is known. */
+/**
+ * Generates extra divisions in which every address is valid. Each shard needs one, and business registration defines
+ * only three.
+ */
 final class Divisions {
 
-    /** System property that tells a {@link LoadedNode} how many it needs. */
+    /** The system property with the number of divisions that a {@link LoadedNode} needs. */
     static final String COUNT = "chancery.bench.divisions";
 
     private static final int FIRST_MADE_UP = 659_000;
@@ -21,12 +24,12 @@ final class Divisions {
 
     private Divisions() {}
 
-    /** @param shard counted from 0, the main one */
+    /** @param shard the shard index; 0 is the main shard */
     static String of(int shard) {
         return shard == 0 ? P01Load.DIVISION : Integer.toString(FIRST_MADE_UP + shard);
     }
 
-    /** The same node, whose P01 takes companies of so many shards. */
+    /** Returns a configuration whose business registration service accepts divisions for this many shards. */
     static EngineConfig atLeast(int count, EngineConfig config) {
         if (count == 1) {
             return config;
@@ -44,7 +47,7 @@ final class Divisions {
                 config.nodeId(), config.database(), config.clock(), services, config.checks(), config.runJobs());
     }
 
-    /** Puts it before the usual one, wherever a form offers that. */
+    /** Inserts the division before the default one in every form that offers it. */
     private static byte[] offering(String division, byte[] file) {
         String usual = "\"value\": \"" + P01Load.DIVISION + "\"";
         return new String(file, StandardCharsets.UTF_8)

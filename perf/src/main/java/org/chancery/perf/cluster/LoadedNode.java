@@ -25,16 +25,16 @@ import org.chancery.perf.gate.P01Load;
 import org.chancery.perf.gate.Variant;
 
 /**
- * The process of an engine under load: a node of a cluster, or Operaton alone. People ask it over a {@link LocalLine} for
- * one act after the other, in words with blanks between; see {@link #told}.
+ * An engine process under load: a cluster node or standalone Operaton. Clients send space-separated requests over a
+ * {@link LocalLine}, one action at a time; see {@link #told}.
  *
- * @param itself answers what is asked about the node
+ * @param itself handles requests about the node itself
  */
 public record LoadedNode(P01Load load, Function<String[], String> itself) {
 
     private static final Duration APPEND = Duration.ofSeconds(4);
 
-    /** @param args data folder, socket, and of Operaton alone the address of its PostgreSQL database */
+    /** @param args the data directory, the socket and, for standalone Operaton, the PostgreSQL URL */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[0]);
         Path socket = Path.of(args[1]);
@@ -63,7 +63,7 @@ public record LoadedNode(P01Load load, Function<String[], String> itself) {
         node.serve(socket, loaded::answer);
     }
 
-    /** Behind the engine's back, in one of the largest tables; its youngest row is the last that a search comes to. */
+    /** Changes a row directly in one of the largest tables. It picks the newest row, which a scan reaches last. */
     private static String tamper(EngineConfig.Database database, int by) {
         try (Connection connection = TrialDatabase.connect(database);
                 Statement statement = connection.createStatement()) {
@@ -74,7 +74,10 @@ public record LoadedNode(P01Load load, Function<String[], String> itself) {
         }
     }
 
-    /** The services want a ledger to read from, which this load never does: it ends before the first act. */
+    /**
+     * Starts standalone Operaton. The services require a ledger, but this workload never reads it, so it is closed
+     * immediately.
+     */
     private static LoadedNode alone(Path folder, String address) throws Exception {
         EngineConfig.Database database = new EngineConfig.Database.Postgres(address, PostgresServer.USER, "");
         try (Quorum unused = Quorum.start(new QuorumConfig("bench.chancery/unused", folder, List.of(0), APPEND, 0))) {
@@ -104,7 +107,7 @@ public record LoadedNode(P01Load load, Function<String[], String> itself) {
                 load.complete(number(question[1]), number(question[2]), question[3], Long.parseLong(question[4]));
                 yield "ok";
             }
-            // a case and its first task, in the words of a ClusterVictim
+            // a case and its first task, using FaultTestNode's request names
             case "apply" -> load.file(0, Long.parseLong(question[1]));
             case "task" -> load.findInCase(0, 0, question[1]);
             case "finish" -> {

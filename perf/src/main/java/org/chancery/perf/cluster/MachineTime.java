@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What all processors have done up to a moment, as Linux counts it in {@code /proc/stat}; see proc(5). */
+/** The cumulative time of all CPUs, from {@code /proc/stat} on Linux; see proc(5). */
 record MachineTime(long all, long idle) {
 
-    /** user, nice, system, idle, iowait, irq, softirq, steal; what follows is counted in these already. */
+    /** user, nice, system, idle, iowait, irq, softirq, steal; later fields are already included in these. */
     private static final int FIELDS = 8;
 
     private static final int IDLE = 3;

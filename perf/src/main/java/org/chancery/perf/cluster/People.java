@@ -12,19 +12,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.chancery.perf.gate.P01Load;
 
-/** So many clients, the same for every side: each files one case after the other, and brings it to its end. */
+/** A fixed set of clients, the same for every system. Each repeatedly submits a case and completes it. */
 final class People {
 
-    /** No two companies have the same name, whoever files them. */
+    /** Keeps company names unique across all clients. */
     private static final AtomicLong SERIAL = new AtomicLong();
 
     private final List<Seat> seats;
     private final String finding;
 
-    /** At which node a client works, and for which division. */
+    /** The node and division of one client. */
     record Seat(int node, String division) {}
 
-    /** They are spread over the nodes, and find their tasks in the inbox. */
+    /** Creates clients that are spread over the nodes and find their tasks in the inbox. */
     People(int clients) {
         this.seats = IntStream.range(0, clients)
                 .mapToObj(i -> new Seat(i, P01Load.DIVISION))
@@ -32,7 +32,7 @@ final class People {
         this.finding = Act.FIND.word();
     }
 
-    /** They find their tasks by the case, so that they keep to their own shards. */
+    /** Creates clients that find their tasks by case, so that each stays within its shard. */
     People(List<Seat> seats) {
         this.seats = seats;
         this.finding = "find-in-case";
@@ -42,7 +42,7 @@ final class People {
         return SERIAL.incrementAndGet();
     }
 
-    /** Lets them work at one side for a while, and to the end of the cases that they have begun by then. */
+    /** Runs the clients against a system for the given time, then lets them finish their current cases. */
     Tally.Block work(Side side, int seconds, Tally tally) throws IOException, InterruptedException {
         double before = side.processorSeconds();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
@@ -68,7 +68,7 @@ final class People {
                 side.processorSeconds() - before);
     }
 
-    /** One of them, on a thread of its own. */
+    /** One client, on its own thread. */
     private final class Client {
 
         private final int number;
@@ -85,9 +85,9 @@ final class People {
             this.tally = tally;
         }
 
-        /** @return nothing; it may fail */
+        /** @return always null; the return type makes this a Callable, which may throw */
         Void work() throws IOException {
-            do { // one case at least, also if the machine stood still for all of a short block
+            do { // at least one case, even if the machine stalled for the whole of a short block
                 long own = nextSerial();
                 String filed = ask(Act.FILE, own + " " + seats.get(number).division());
                 for (int step = 0; step < P01Load.TASKS; step++) {

@@ -6,20 +6,20 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.stream.LongStream;
 
-/** Processor time as Linux counts it in {@code /proc/PID/stat}; see proc(5). */
+/** Reads process CPU time from {@code /proc/PID/stat} on Linux; see proc(5). */
 final class ProcessorTime {
 
-    /** Linux tells it in hundredths of a second on every processor that a JDK is made for. */
+    /** Linux reports hundredths of a second on every architecture that has a JDK. */
     private static final double TICKS = 100;
 
-    /** Of the fields behind the program's name, which ends with the last bracket: utime, stime, cutime, cstime. */
+    /** The offset of utime, stime, cutime and cstime after the program name, which ends at the last bracket. */
     private static final int FIRST = 11;
 
     private static final int FIELDS = 4;
 
     private ProcessorTime() {}
 
-    /** Seconds that these processes have taken, with all they have borne, living or dead. */
+    /** Returns the CPU seconds of these processes and all their descendants, running or exited. */
     static double seconds(Collection<Long> processes) {
         return processes.stream()
                 .flatMapToLong(pid -> LongStream.concat(
@@ -31,7 +31,10 @@ final class ProcessorTime {
                 .sum();
     }
 
-    /** Of a process and its children that have ended; nothing of one that has ended itself, since its parent has that. */
+    /**
+     * Returns the time of a process and its exited children. An exited process counts as 0, since its parent includes
+     * it.
+     */
     private static double own(long pid) {
         try {
             return seconds(Files.readString(Path.of("/proc", Long.toString(pid), "stat")));

@@ -16,17 +16,17 @@ import org.chancery.engine.replay.SchemaScripts;
 import org.chancery.perf.faults.Victims;
 
 /**
- * How fast a node gets its database from the ledger alone, as one that is new or has lost it does. It is a second database
- * beside that of a standby, so that the JVM has warmed up, as it has for what it is compared with.
+ * Times a database rebuild from the ledger alone, as on a new node or after a loss. It builds a second database inside
+ * a standby, so that the JVM is as warm as in the comparison.
  */
 record Replay(Engine standby, Path folder) {
 
-    /** What a node answers that may not replay beside its work at present. */
+    /** The response of a node that cannot replay because it is not a standby. */
     static final String NO_STANDBY = "no-standby";
 
     private static final long PATIENCE_MILLIS = 60_000;
 
-    /** From the empty database with its tables to one that holds the whole ledger; empty unless this node stands by. */
+    /** Times the replay of the whole ledger into empty tables; empty unless this node is a standby. */
     Optional<Double> seconds() {
         if (standby.availability() != Availability.STANDBY) {
             return Optional.empty();

@@ -30,13 +30,13 @@ import org.chancery.perf.faults.Victims;
 import org.chancery.perf.gate.Variant;
 
 /**
- * {@code ./chancery bench restart [p01|small [cases [rounds [folder [postgresql]]]]]}: three nodes with 10,000 open cases,
- * of P01 or of a model with one task and two jobs. In each round a standby is stopped and started, then the leader is killed
- * at work and started. A node serves once it shows all cases and has completed a task. Nodes are ledger and engine on H2 or
- * PostgreSQL, with job executor and without console. Then a row is changed by hand at a standby. On H2 the whole application
- * takes a standby's place at last, and is stopped and killed likewise.
+ * {@code ./chancery bench restart [p01|small [cases [rounds [directory [postgresql]]]]]}: measures restarts of three
+ * nodes with 10,000 open cases, either business registrations or a model with one task and two jobs. Each round
+ * restarts a standby, then kills and restarts the leader under load. A node counts as serving once it shows all cases
+ * and has completed a task. Nodes run ledger, engine and job executor on H2 or PostgreSQL, without the console.
  *
- * <p>Filing takes longest: a run in the folder of an earlier one goes on with its cases.
+ * <p>Next, a row is changed directly on a standby. Finally, on H2, the whole application replaces a standby and is
+ * stopped and killed in the same way. Submitting cases takes longest, so a run reuses those already in its directory.
  */
 public final class RestartBench {
 
@@ -50,7 +50,7 @@ public final class RestartBench {
     private final VictimCluster cluster;
     private final int cases;
 
-    /** Beyond those of earlier runs. */
+    /** Starts above the serial numbers of earlier runs. */
     private final AtomicLong serial = new AtomicLong(System.currentTimeMillis() * 10);
 
     private RestartBench(VictimCluster cluster, int cases) {
@@ -58,7 +58,7 @@ public final class RestartBench {
         this.cases = cases;
     }
 
-    /** Ends the process with status 2 if the arguments will not do. */
+    /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
     public static void run(String[] arguments) throws Exception {
         String model = arguments.length > 0 ? arguments[0] : "p01";
         boolean postgres = arguments.length == 5 && arguments[4].equals("postgresql");
@@ -93,7 +93,7 @@ public final class RestartBench {
         });
     }
 
-    /** Each node gets an empty database there, which it fills from what its folder has. */
+    /** Gives each node an empty database on the server, which it fills from its data directory. */
     private static VictimCluster.Program on(PostgresServer server, VictimCluster.Program program)
             throws IOException, InterruptedException {
         VictimCluster.Program all = program;
@@ -104,7 +104,7 @@ public final class RestartBench {
         return all;
     }
 
-    /** When the first run in this folder began: the nodes' clock must not go back. */
+    /** Returns the start time of the first run in this directory, so that the nodes' clock never goes back. */
     private static String begun(Path folder) throws IOException {
         Path file = folder.resolve("begun");
         if (!Files.exists(file)) {
@@ -158,7 +158,7 @@ public final class RestartBench {
                 open(0), Spread.of(stopped), Spread.of(killed), Spread.of(promoted));
     }
 
-    /** Ever later in the node's rounds: it takes longest just after the row's table was read. */
+    /** Tampers at increasing offsets in the scan cycle. Detection is slowest just after the row's table was scanned. */
     private void tamper(int rounds) throws IOException, InterruptedException {
         int node = next(cluster.awaitLeader(Shards.MAIN));
         double[] named = new double[rounds];
@@ -202,16 +202,16 @@ public final class RestartBench {
                 Spread.of(stopped), Spread.of(killed));
     }
 
-    /** A node that is killed at work has more to make up for than one that was idle. */
+    /** Generates load, because a node killed under load has more to recover than an idle one. */
     private void fileMore(int leader) throws IOException, InterruptedException {
         for (long begun = System.nanoTime(); since(begun) < AT_WORK_SECONDS; ) {
             file(leader);
         }
     }
 
-    /** @return seconds until it serves */
+    /** @return the seconds until the node is serving */
     private double start(int node) throws IOException, InterruptedException {
-        String number = file(next(node)); // it has to learn what happened while it was away
+        String number = file(next(node)); // a change that the node must catch up on
         long begun = System.nanoTime();
         cluster.start(node);
         cluster.awaitReady(node);

@@ -10,15 +10,15 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.chancery.perf.faults.VictimCluster;
 
-/** Adds shards while people work, and tells what a node with so many takes when nobody does. */
+/** Adds shards under load, and reports a node's idle memory use at each shard count. */
 record ShardGrowth(VictimCluster cluster, Side side, PrintStream out) {
 
     private static final int CLIENTS = 3;
 
-    /** Means of the nodes, in megabytes: the heap after a full collection, and all that is resident. */
+    /** Averages per node, in megabytes: the heap after a full collection, and the resident set. */
     private record Memory(double heap, double resident) {}
 
-    /** @param counts of shards, rising from 1 */
+    /** @param counts the shard counts, ascending from 1 */
     void through(List<Integer> counts) throws Exception {
         Memory first = memory();
         out.printf(
@@ -60,7 +60,7 @@ record ShardGrowth(VictimCluster cluster, Side side, PrintStream out) {
         new People(everywhere).work(side, 1, tally); // an engine reads its models when they are first used
     }
 
-    /** @return seconds until each has taken its first case */
+    /** @return the seconds until every new shard has accepted its first case */
     private double add(int count) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         for (int shard = cluster.shards().size(); shard < count; shard++) {

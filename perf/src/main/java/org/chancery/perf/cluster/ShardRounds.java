@@ -11,18 +11,18 @@ import java.util.stream.IntStream;
 import org.chancery.perf.Spread;
 import org.chancery.perf.faults.VictimCluster;
 
-/** Blocks in turn, in which people work in the first 1, 2, 4 … shards of a cluster, each at the node that leads theirs. */
+/** Runs alternating blocks of load on the first 1, 2, 4 … shards of a cluster. Each client uses its shard's leader. */
 record ShardRounds(VictimCluster cluster, Side side, int seconds, int rounds, PrintStream out) {
 
     /**
-     * What was measured with so many shards at work.
+     * The measurements for one number of active shards.
      *
-     * @param busy per cent of the machine's processors, block by block
-     * @param net milliseconds of a processor for a transition, less the idle shards' part of what the nodes take at rest
+     * @param busy the machine's CPU utilisation in each block
+     * @param net the CPU milliseconds per transition, minus the inactive shards' share of the idle load
      */
     private record Row(int shards, Tally tally, double[] busy, double[] net) {}
 
-    /** @param clients how many work in all, by the number of shards */
+    /** @param clients maps the number of shards to the total number of clients */
     void compare(List<Integer> counts, IntFunction<Integer> clients) throws IOException, InterruptedException {
         double rest = atRest();
         out.printf(Locale.ROOT, "  at rest the nodes take %.0f %% of one processor%n", 100 * rest);
@@ -44,7 +44,7 @@ record ShardRounds(VictimCluster cluster, Side side, int seconds, int rounds, Pr
     }
 
     private double atRest() throws InterruptedException {
-        TimeUnit.SECONDS.sleep(2); // each node's comparison with its ledgers trails behind
+        TimeUnit.SECONDS.sleep(2); // let each node's integrity scan catch up
         double before = side.processorSeconds();
         TimeUnit.SECONDS.sleep(seconds);
         return (side.processorSeconds() - before) / seconds;

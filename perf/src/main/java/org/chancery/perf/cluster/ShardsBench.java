@@ -13,18 +13,18 @@ import org.chancery.perf.hosts.TestHosts;
 import org.chancery.perf.hosts.TestNetwork;
 
 /**
- * {@code ./chancery bench shards [shards [seconds [rounds [delay [clients]]]]]}: three nodes grow to 8 shards while people
- * work. Then P01 is done in 1, 2, 4 and 8 of them: as fast as it goes, and by one client for each shard on a slow network.
- * It is one cluster throughout, so that blocks can take turns in JVMs that are equally warm.
+ * {@code ./chancery bench shards [shards [seconds [rounds [delay [clients]]]]]}: grows three nodes to 8 shards under
+ * load. Then runs business registrations in 1, 2, 4 and 8 shards: at full speed, and with one client per shard on a
+ * slow network. One cluster is used throughout, so blocks alternate in equally warm JVMs.
  */
 public final class ShardsBench {
 
-    /** Short: all its cases are in one shard, whose rows each node then compares with the ledger all through the run. */
+    /** Kept short, because all warm-up cases go to one shard, whose rows every node then scans throughout the run. */
     private static final Duration WARMING = Duration.ofMinutes(1);
 
     private ShardsBench() {}
 
-    /** Ends the process with status 2 if it cannot be done here. */
+    /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
     public static void run(String[] arguments) throws Exception {
         List<Integer> size = Sizes.of(
                 "shards [SHARDS [SECONDS of a block [ROUNDS [DELAY in ms [CLIENTS of a shard]]]]]",
@@ -63,7 +63,7 @@ public final class ShardsBench {
         blocks.compare(counts, count -> all);
 
         for (int node = 0; node < VictimCluster.NODES; node++) {
-            network.delay(node, delay / 2.0); // a packet passes the sender's stretch and the receiver's
+            network.delay(node, delay / 2.0); // a packet is delayed on both the sender's and the receiver's link
         }
         out.printf("%n%d ms from node to node each way, clients for each shard: %d%n", delay, clients);
         blocks.compare(counts, count -> count * clients);

@@ -9,16 +9,16 @@ import org.chancery.perf.faults.Answer;
 import org.chancery.perf.faults.LocalLine;
 
 /**
- * One of those that are compared.
+ * One of the systems being compared.
  *
- * @param lines where its nodes are asked; people are spread over them
- * @param processes numbers of those whose time counts, with all they bear
+ * @param lines the sockets of its nodes, over which clients are spread
+ * @param processes the processes whose CPU time counts, including their descendants
  */
 record Side(String name, List<Path> lines, List<Long> processes) {
 
     static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    /** @throws IOException if it refuses, or does not answer */
+    /** @throws IOException if the node rejects the request or does not respond */
     String ask(int client, String question) throws IOException {
         Answer answer = Answer.of(LocalLine.ask(lines.get(client % lines.size()), question, PATIENCE));
         if (answer.kind() != Answer.Kind.TOLD) {
@@ -31,7 +31,7 @@ record Side(String name, List<Path> lines, List<Long> processes) {
         return ProcessorTime.seconds(processes);
     }
 
-    /** Waits until every node has done what it owes for the acts so far. */
+    /** Waits until no node has any replay lag. */
     void settle() throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         for (int node = 0; node < lines.size(); node++) {

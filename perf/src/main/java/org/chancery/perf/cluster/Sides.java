@@ -14,7 +14,7 @@ import org.chancery.perf.faults.VictimCluster;
 import org.chancery.perf.faults.Victims;
 import org.chancery.perf.gate.Variant;
 
-/** Starts what is compared, each in processes of its own, with one clock for all. */
+/** Starts the systems under test, each in its own processes, with a shared clock. */
 final class Sides {
 
     private static final long READY_SECONDS = 300;
@@ -24,8 +24,8 @@ final class Sides {
     private final List<String> settings;
 
     /**
-     * @param folder for the nodes' data and output; its path is short
-     * @param settings of every engine's JVM
+     * @param folder the directory for the nodes' data and output; its path must be short
+     * @param settings the JVM options for every engine
      */
     Sides(Path folder, Belongings belongings, List<String> settings) {
         this.folder = folder;
@@ -34,16 +34,18 @@ final class Sides {
         this.settings.add("-D" + Variant.BEGUN + "=" + Instant.now());
     }
 
-    /** Three nodes with H2, as {@code ./chancery cluster 3} has them, witnesses and judges too, without console. */
+    /**
+     * Starts three H2 nodes like {@code ./chancery cluster 3}, with witnesses and conformance checkers but no console.
+     */
     Side cluster() throws Exception {
         VictimCluster cluster = belongings.open(() -> VictimCluster.ready(folder, this::command));
         return new Side("cluster of three nodes", cluster.lines(), cluster.pids());
     }
 
     /**
-     * One engine without a ledger on a PostgreSQL server with fsync.
+     * Starts one engine without a ledger, on PostgreSQL with fsync.
      *
-     * @param replicas that must have a commit on their disks before it is confirmed
+     * @param replicas the number of replicas that must persist a commit before it is confirmed
      */
     Side operaton(String name, int replicas) throws Exception {
         PostgresServer server = belongings.open(PostgresServer::new);

@@ -7,19 +7,19 @@ import java.util.Map;
 import org.chancery.perf.Latencies;
 import org.chancery.perf.Spread;
 
-/** What was measured of one side, block by block. */
+/** The measurements of one system, block by block. */
 final class Tally {
 
     private final List<Block> blocks = new ArrayList<>();
     private final Map<Act, Latencies> latencies = new EnumMap<>(Act.class);
 
     /**
-     * One block.
+     * One measurement block.
      *
-     * @param inTime transitions acknowledged within its time
-     * @param seconds its time
-     * @param all transitions, with those of cases that were brought to their end afterwards
-     * @param processorSeconds what all of them took of the side's processes
+     * @param inTime the transitions acknowledged within the block
+     * @param seconds the block's length
+     * @param all all transitions, including those that finished cases afterwards
+     * @param processorSeconds the system's CPU time for all transitions
      */
     record Block(long inTime, double seconds, long all, double processorSeconds) {
 
@@ -27,7 +27,7 @@ final class Tally {
             return inTime / seconds;
         }
 
-        /** Milliseconds of a processor for one transition. */
+        /** Returns the CPU milliseconds per transition. */
         double processorMillis() {
             return processorSeconds * 1_000 / all;
         }
@@ -39,7 +39,7 @@ final class Tally {
         }
     }
 
-    /** How long acts took; any thread may add to them. */
+    /** Returns the thread-safe latency histogram of an action. */
     Latencies latencies(Act act) {
         return latencies.get(act);
     }
@@ -56,7 +56,7 @@ final class Tally {
         return Spread.of(blocks.stream().mapToDouble(Block::processorMillis).toArray());
     }
 
-    /** Its rate ÷ the other's, each time within one round. */
+    /** Returns the ratio of this throughput to the other's, paired by round. */
     Spread rateAgainst(Tally other) {
         double[] ratios = new double[blocks.size()];
         for (int i = 0; i < ratios.length; i++) {

@@ -6,21 +6,21 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * Work that is not measured, until the JIT compilers have little left to do. Three nodes on two processors take minutes
- * for that, and a bench that begins earlier measures the compilers.
+ * Runs unmeasured load until JIT compilation has mostly finished. This takes minutes for three nodes on two CPUs;
+ * starting earlier would measure the compilers.
  *
- * @param seconds of a block
- * @param atMost after so long it ends all the same
+ * @param seconds the length of a block
+ * @param atMost the time after which warm-up ends regardless
  */
 record WarmUp(int seconds, Duration atMost, PrintStream out) {
 
-    /** What a bench allows a side. */
+    /** The default limit per system. */
     static final Duration USUAL = Duration.ofMinutes(6);
 
-    /** Share of its time in which a node's compilers may still be at work. */
+    /** The share of time that a warm node may still spend compiling. */
     private static final double QUIET = 0.15;
 
-    /** @return transitions that were made */
+    /** @return the number of transitions executed */
     long of(Side side, People people) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         long made = 0;
@@ -43,7 +43,7 @@ record WarmUp(int seconds, Duration atMost, PrintStream out) {
         return made;
     }
 
-    /** The mean of its nodes. */
+    /** Returns the mean compilation time of the system's nodes. */
     private static double compiledSeconds(Side side) throws IOException {
         double millis = 0;
         for (int node = 0; node < side.lines().size(); node++) {

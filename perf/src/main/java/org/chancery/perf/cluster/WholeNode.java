@@ -15,21 +15,21 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.perf.faults.VictimCluster;
 
 /**
- * The program as its operator starts it, console and all, in the place of one node of a bench's cluster.
+ * Runs the full application, including the console, in place of one node of a benchmark cluster.
  *
- * @param jar of the application
+ * @param jar the application jar
  */
 public record WholeNode(Path jar, VictimCluster cluster) {
 
     /** System property that names the jar; {@code ./chancery bench} sets it. */
     public static final String JAR = "chancery.bench.application";
 
-    /** Empty where no application was named. */
+    /** Returns a launcher; empty if no application jar is configured. */
     static Optional<WholeNode> of(VictimCluster cluster) {
         return Optional.ofNullable(System.getProperty(JAR)).map(jar -> new WholeNode(Path.of(jar), cluster));
     }
 
-    /** {@link #start} as after a build. */
+    /** Calls {@link #start} without a class data archive, as after a build. */
     double first(int node) throws IOException, InterruptedException {
         Files.deleteIfExists(classes(node));
         return start(node);
@@ -39,7 +39,7 @@ public record WholeNode(Path jar, VictimCluster cluster) {
         return cluster.data(node).resolveSibling("application.jsa");
     }
 
-    /** @return seconds until it tells a proxy to send people, which it does once it has all that the others have */
+    /** @return the seconds until the readiness probe succeeds, which requires the node to have caught up */
     double start(int node) throws IOException, InterruptedException {
         Path data = Files.setPosixFilePermissions(cluster.data(node), PosixFilePermissions.fromString("rwx------"));
         int port = VictimCluster.freePort();
@@ -49,7 +49,7 @@ public record WholeNode(Path jar, VictimCluster cluster) {
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "--enable-native-access=ALL-UNNAMED",
-                        "-XX:+AutoCreateSharedArchive", // as ./chancery run has it
+                        "-XX:+AutoCreateSharedArchive", // same as ./chancery run
                         "-XX:SharedArchiveFile=" + classes(node),
                         "-Xlog:cds*=off",
                         "-jar",

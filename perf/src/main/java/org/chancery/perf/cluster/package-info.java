@@ -1,2 +1,4 @@
-/** A cluster of three nodes under load: beside Operaton alone on PostgreSQL, with shards, with many open cases. */
+/**
+ * Benchmarks of a three-node cluster: against standalone Operaton on PostgreSQL, with shards, and with many open cases.
+ */
 package org.chancery.perf.cluster;

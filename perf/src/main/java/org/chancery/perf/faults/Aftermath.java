@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** What must hold once everything that was wrong has been put right, and nobody works any more. */
+/** Checks the invariants after all faults have been healed and the clients have stopped. */
 final class Aftermath {
 
     private static final Duration RECKONING = Duration.ofMinutes(20);
 
-    /** Much less than the five minutes after which the lock of a job expires by itself. */
+    /** Much shorter than the five minutes after which a job lock expires. */
     private static final Duration DUE_JOBS = Duration.ofMinutes(1);
 
     private final VictimCluster cluster;
@@ -26,7 +26,7 @@ final class Aftermath {
         this.notebook = notebook;
     }
 
-    /** Everything that is wrong; empty if all is well. */
+    /** Returns all violations; empty if there are none. */
     List<String> faults() throws IOException, InterruptedException {
         if (!people.failure().isEmpty()) {
             faults.add(people.failure());
@@ -34,7 +34,7 @@ final class Aftermath {
         people.cases().forEach(filed -> filed.fault().ifPresent(faults::add));
         cluster.awaitAllReady();
         awaitDueJobs();
-        cluster.setClocksAhead(Fault.MOST_WRONG); // a timer that was set by a clock so far ahead is due no sooner
+        cluster.setClocksAhead(Fault.MOST_WRONG); // makes timers due that were set by a clock this far ahead
         for (int node = 0; node < VictimCluster.NODES; node++) {
             reckon(node);
         }
@@ -42,7 +42,7 @@ final class Aftermath {
         return faults;
     }
 
-    /** By the right time: once clocks are ahead, a lock that nobody released has expired and shows no more. */
+    /** Waits for due jobs before the clocks advance, which would expire a leaked lock and hide it. */
     private void awaitDueJobs() throws IOException, InterruptedException {
         long end = System.nanoTime() + DUE_JOBS.toNanos();
         while (!cluster.insist(0, "due").equals("0")) {
@@ -54,7 +54,7 @@ final class Aftermath {
         }
     }
 
-    /** Each node's databases against its ledgers, and both against what people were told. */
+    /** Checks a node's databases against its ledgers, and both against the responses that clients received. */
     private void reckon(int node) throws IOException {
         Answer answer = cluster.ask(node, (node == 0 ? "reckon " : "reckon-again ") + notebook, RECKONING);
         if (answer.kind() != Answer.Kind.TOLD || !answer.text().isBlank()) {

@@ -2,14 +2,14 @@ package org.chancery.perf.faults;
 
 import java.util.Locale;
 
-/** What a node answers to somebody's question. */
+/** A node's response to a benchmark request. */
 public record Answer(Kind kind, String text) {
 
     public enum Kind {
         TOLD,
         /** Nothing was changed. */
         REFUSED,
-        /** It may have been done. */
+        /** The request may have taken effect. */
         UNKNOWN
     }
 

@@ -19,20 +19,20 @@ import org.chancery.perf.history.CaseTask.Call;
 import org.chancery.perf.history.Operation;
 
 /**
- * People who work at a cluster: they file cases, and each of them takes, gives back, completes and looks at tasks of all.
- * Everybody works at one node, and at the next one once theirs does not answer or refuses.
+ * Clients that submit cases and claim, release, complete and read each other's tasks. Each uses one node, and switches
+ * to the next after a timeout or rejection.
  */
 final class ClusterPeople implements AutoCloseable {
 
     private static final Duration ANSWER = Duration.ofSeconds(20);
     private static final long PATIENCE_SECONDS = 120;
 
-    /** So many cases are worked at by everybody; what was asked of one before it makes place for the next. */
+    /** The number of cases shared by all clients, and the operations on each before it is replaced. */
     private static final int OPEN = 6;
 
     private static final int ACTS = 14;
 
-    /** How often each is done, of all that is done to a task. */
+    /** The task actions, repeated according to their relative frequency. */
     private static final List<Act> HABITS = List.of(
             Act.CLAIM, Act.CLAIM, Act.CLAIM, Act.RELEASE, Act.COMPLETE, Act.COMPLETE, Act.LOOK, Act.LOOK, Act.LOOK);
 
@@ -48,7 +48,7 @@ final class ClusterPeople implements AutoCloseable {
     private volatile boolean stopped;
     private volatile String failure = "";
 
-    /** @param thinkingMillis how long one thinks at most before the next act */
+    /** @param thinkingMillis the maximum think time between actions */
     ClusterPeople(
             VictimCluster cluster, int count, int thinkingMillis, long seed, Requests requests, Notebook notebook) {
         this.requests = requests;
@@ -61,7 +61,7 @@ final class ClusterPeople implements AutoCloseable {
         }
     }
 
-    /** One of them. */
+    /** One client. */
     private final class Person {
 
         private final String name;
@@ -102,7 +102,7 @@ final class ClusterPeople implements AutoCloseable {
             open.add(filing);
         }
 
-        /** A node that was behind its leader may not know of it yet, nor one that has not begun its shard. */
+        /** Finds a case's task. A lagging node, or one that has not started the shard, may not know it yet. */
         private Optional<String> task(String number) {
             if (!cluster.shards().contains(SharedCase.shardOf(number))) {
                 return Optional.empty();
@@ -123,7 +123,10 @@ final class ClusterPeople implements AutoCloseable {
             }
         }
 
-        /** Asks once and notes what came of it. What was refused did not happen; looking in vain tells nothing. */
+        /**
+         * Sends once and records the outcome. Rejected calls had no effect and failed reads carry no information, so
+         * neither is recorded.
+         */
         private Answer ask(SharedCase about, Call call, String question) {
             long called = System.nanoTime();
             Answer answer = ask(question);
@@ -136,7 +139,7 @@ final class ClusterPeople implements AutoCloseable {
             return answer;
         }
 
-        /** Whoever gets no answer goes to the next node. */
+        /** Sends a request, and switches to the next node if it fails. */
         private Answer ask(String question) {
             Answer answer;
             try {
@@ -166,32 +169,32 @@ final class ClusterPeople implements AutoCloseable {
         throw new IOException("nothing could be filed for " + PATIENCE_SECONDS + " s");
     }
 
-    /** How often nobody got an answer, by the kind of refusal. */
+    /** Returns the number of failed attempts, by error type. */
     Map<String, Integer> refusals() {
         return refusals;
     }
 
-    /** Everything that was ever filed. */
+    /** Returns all submitted cases. */
     List<SharedCase> cases() {
         return cases;
     }
 
-    /** Completions that were acknowledged. */
+    /** Returns the number of acknowledged completions. */
     int done() {
         return done.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** The same by shard. */
+    /** Returns the number of acknowledged completions, by shard. */
     Map<String, Integer> doneByShard() {
         return new TreeMap<>(done);
     }
 
-    /** Why somebody stopped working; empty if nobody did. */
+    /** Returns why a client gave up; empty if none did. */
     String failure() {
         return failure;
     }
 
-    /** Lets everybody finish what they have begun. */
+    /** Stops the clients after their current action. */
     @Override
     public void close() throws InterruptedException {
         stopped = true;

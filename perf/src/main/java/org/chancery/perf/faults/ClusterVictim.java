@@ -14,24 +14,23 @@ import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.QuorumConfig;
 
 /**
- * One node of a cluster to which bad things are done from outside, without Spring. Each case has a task for people and two
- * jobs for the job executor. It answers questions over a {@link LocalLine}, each of them words with blanks between; see
- * {@link #told}.
+ * A cluster node, without Spring, into which faults are injected from outside. Each case has one user task and two
+ * jobs. It serves space-separated requests over a {@link LocalLine}; see {@link #told}.
  */
 public final class ClusterVictim {
 
     private static final String MODEL = "round-with-jobs.bpmn";
 
-    /** The elements of the model that are left to the job executor. */
+    /** The model elements that the job executor runs. */
     private static final List<String> JOBS = List.of("step", "timer");
 
-    /** Who only looks waits so long for the newest state, and is not answered with an older one. */
+    /** A read waits this long for the newest state, and never returns a stale one. */
     private static final Duration ABREAST = Duration.ofSeconds(10);
 
-    /** Bytes left on a node's disk below which it records nothing new. */
+    /** Below this much free disk space, the node records nothing new. */
     private static final long FLOOR = 300_000_000;
 
-    /** The lead of a shard may move at any time, also when nothing is wrong any more. */
+    /** Retries are needed because a shard's leadership can move at any time, even without faults. */
     private static final Insistence PATIENT = new Insistence(Duration.ofMinutes(2));
 
     private final ServingNode node;
@@ -42,7 +41,7 @@ public final class ClusterVictim {
         this.engine = node.engine();
     }
 
-    /** @param args data folder and socket */
+    /** @param args the data directory and the socket */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[0]);
         ServingNode node = new ServingNode(
@@ -68,7 +67,7 @@ public final class ClusterVictim {
                 | EngineException.Failed e) {
             return new Answer(Answer.Kind.REFUSED, e.toString());
         } catch (EngineException e) {
-            return new Answer(Answer.Kind.TOLD, e.toString()); // no case of ours answers so
+            return new Answer(Answer.Kind.TOLD, e.toString()); // unexpected: no valid history has this response
         }
     }
 
@@ -110,7 +109,7 @@ public final class ClusterVictim {
         }
     }
 
-    /** What this node shows once it is abreast of the group: that is the promise that histories are held against. */
+    /** Reads a task after catching up with the group, which is the guarantee that histories are checked against. */
     private String look(Actor clerk, String task) {
         comeAbreast();
         return engine.tasks()

@@ -10,19 +10,25 @@ import org.chancery.engine.ShardedEngine;
 import org.chancery.engine.Shards;
 import org.chancery.ledger.verify.Rfc6962;
 
-/** What one node holds of the message from a case of the main shard to one of the other; both are given by number. */
+/**
+ * Checks one node's view of a message from a case in the main shard to a case in the other. Both are given by case
+ * number.
+ */
 record Delivery(ShardedEngine engine, String sender, String recipient) {
 
     static final String SENT = "message-sent";
     static final String RECEIVED = "message-received";
     static final String DELIVERED = "message-delivered";
 
-    /** A node replays each shard by itself, so the last record does not vouch for the one before. */
+    /**
+     * Checks both shards, because a node replays them independently and the last record does not imply the previous
+     * one.
+     */
     boolean isOver() {
         return !steps(DELIVERED).isEmpty() && !steps(RECEIVED).isEmpty();
     }
 
-    /** Everything that is wrong once it is over; empty if all is well. */
+    /** Returns all violations of a completed delivery; empty if there are none. */
     List<String> faults() {
         List<String> faults = new ArrayList<>();
         for (String transition : List.of(SENT, RECEIVED, DELIVERED)) {
@@ -56,7 +62,7 @@ record Delivery(ShardedEngine engine, String sender, String recipient) {
                 : Optional.of(citing + " should cite " + link + ", but tells " + told);
     }
 
-    /** The public part of the leaf that tells this transition. */
+    /** Returns the public part of the leaf that records this transition. */
     byte[] record(String transition) {
         long leaf = steps(transition).getFirst().leaf();
         return engine.shards().engine(shard(transition)).ledger().leaf(leaf).publicPart();

@@ -3,12 +3,14 @@ package org.chancery.perf.faults;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** {@code ./chancery bench delivery}: a message to another shard, whose node dies at each step of it. */
+/** {@code ./chancery bench delivery}: crashes a node at each step of a cross-shard message delivery. */
 public final class DeliveryBench {
 
     private DeliveryBench() {}
 
-    /** Ends the process with status 1 if a message was lost or came twice, or a node did not die where it should. */
+    /**
+     * Runs the benchmark. Exits with status 1 if a message was lost or duplicated, or a node did not crash as planned.
+     */
     public static void run() throws Exception {
         Path folder = Files.createTempDirectory("delivery");
         System.out.println("data and output in " + folder);

@@ -11,10 +11,10 @@ import org.chancery.engine.gate.GateSteps.Step;
 import org.chancery.ledger.Entry;
 
 /**
- * One moment of a delivery at which a process is to die. Nobody knows beforehand which node will execute then, so the
- * order is a file in the cluster's folder: the one node that removes it dies.
+ * A point in a delivery at which a process crashes. The executing node is not known in advance, so the trigger is a
+ * file in the cluster's directory: the node that deletes it crashes.
  *
- * @param transition that the record tells
+ * @param transition the transition in the record being committed
  */
 record DeliveryDeath(String transition, Step step) {
 
@@ -27,7 +27,7 @@ record DeliveryDeath(String transition, Step step) {
         Files.write(ordered(folder), new byte[0]);
     }
 
-    /** If this is the moment, halts the JVM as {@code kill -9} would: no shutdown hooks, no flushing. */
+    /** Halts the JVM at this point, like {@code kill -9}: no shutdown hooks, no flushing. */
     void strike(Path folder, Step reached, Entry record) {
         try {
             if (reached == step && isToldBy(record) && Files.deleteIfExists(ordered(folder))) {
@@ -43,7 +43,7 @@ record DeliveryDeath(String transition, Step step) {
         return new String(record.publicPart(), StandardCharsets.UTF_8).contains("\"type\":\"" + transition + "\"");
     }
 
-    /** The public part of the record over which a node died. */
+    /** Returns the public part of the record that the node was committing when it crashed. */
     String lastRecord(Path folder) throws IOException {
         return Files.readString(left(folder));
     }

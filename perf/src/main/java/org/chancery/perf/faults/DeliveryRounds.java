@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import org.chancery.engine.gate.GateSteps.Step;
 
 /**
- * Three processes, two shards, and a message from one to the other for each death. The two nodes that are left must
- * finish its delivery; only then the third is started again.
+ * Sends a cross-shard message for each crash point, on three processes with two shards. The two surviving nodes must
+ * finish the delivery before the third is restarted.
  */
 final class DeliveryRounds {
 
@@ -22,8 +22,8 @@ final class DeliveryRounds {
             IntStream.range(0, VictimCluster.NODES).boxed().toList();
 
     /**
-     * A leader that is deposed while it proposes never hears that a quorum has its record, so nobody passes that step.
-     * Such a message is reckoned like all, and another one is sent: so many at most for one death.
+     * The attempts per crash point. A leader deposed while proposing never learns that its record was committed, so no
+     * node reaches that step. That message is still verified, and another is sent.
      */
     private static final int MESSAGES = 5;
 
@@ -31,7 +31,7 @@ final class DeliveryRounds {
     private final VictimCluster cluster;
     private final PrintStream out;
 
-    /** Of each, the numbers of sender and recipient with a blank between. */
+    /** The sender's and recipient's case numbers of each delivery, separated by a space. */
     private final List<String> deliveries = new ArrayList<>();
 
     private final List<String> faults = new ArrayList<>();
@@ -43,9 +43,9 @@ final class DeliveryRounds {
     }
 
     /**
-     * Everything that is wrong afterwards; empty if all is well.
+     * Runs all crash points and returns the violations.
      *
-     * @throws IOException if a message never arrives, or not just one node dies as ordered
+     * @throws IOException if a message never arrives, or the number of crashed nodes is not exactly one
      */
     static List<String> run(Path folder, List<DeliveryDeath> deaths, PrintStream out)
             throws IOException, InterruptedException {
@@ -77,7 +77,9 @@ final class DeliveryRounds {
         told(List.of(victim), "over " + deliveries.getLast());
     }
 
-    /** Returns when each node has all of it in its databases, or is dead: then none is still on its way to the step. */
+    /**
+     * Sends a message and waits until every node has applied it or crashed, so none can still reach the crash point.
+     */
     private void deliver() throws IOException, InterruptedException {
         String recipient = told(ALL_NODES, "apply listen message-" + deliveries.size());
         String sender = told(ALL_NODES, "apply tell " + recipient);
@@ -88,7 +90,7 @@ final class DeliveryRounds {
         }
     }
 
-    /** The ledger proves the moment: it has the very record that the victim held if, and only if, a quorum had it. */
+    /** Verifies the crash point: the ledger has the crashed node's record if and only if a quorum had committed it. */
     private void inquest(DeliveryDeath death, int victim) throws IOException, InterruptedException {
         String recorded = told(ALL_NODES, "record " + deliveries.getLast() + " " + death.transition());
         boolean stands = recorded.equals(death.lastRecord(folder));
@@ -100,7 +102,7 @@ final class DeliveryRounds {
         }
     }
 
-    /** All at the end, so that a message which a later leader takes in again is found too. */
+    /** Verifies all deliveries at the end, to also catch a message that a later leader delivered again. */
     private List<String> reckon() throws IOException, InterruptedException {
         for (int node : ALL_NODES) {
             expectOk(node, "audit");
@@ -135,7 +137,7 @@ final class DeliveryRounds {
                 .orElseThrow(() -> new IOException("nobody lives to answer " + question + "; see " + folder));
     }
 
-    /** Asks them in turn until one has something to say; empty if all of them are dead. */
+    /** Queries the nodes in turn until one returns a result; empty if all are dead. */
     private Optional<String> toldUnlessDead(List<Integer> nodes, String question)
             throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();

@@ -10,13 +10,13 @@ import org.chancery.engine.Tasks;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.QuorumConfig;
 
-/** One node of a cluster whose cases send messages, and which dies where a {@link DeliveryDeath} is ordered. */
+/** A cluster node whose cases send messages, and which crashes at an armed {@link DeliveryDeath}. */
 public record DeliveryVictim(ServingNode node) {
 
-    /** The answer if there is nothing to complain of; an empty one means 'not yet'. */
+    /** The success response; an empty response means 'not yet'. */
     static final String OK = "ok";
 
-    /** @param args data folder, which lies in the cluster's, and socket */
+    /** @param args the data directory, inside the cluster's directory, and the socket */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[0]);
         ServingNode node = new ServingNode(
@@ -26,7 +26,7 @@ public record DeliveryVictim(ServingNode node) {
         node.serve(Path.of(args[1]), new DeliveryVictim(node)::answer);
     }
 
-    /** Each question acts once however often it is asked, so no refusal has to be told from another. */
+    /** Handles a request. All requests are idempotent, so errors need not be distinguished. */
     private Answer answer(String[] question) {
         try {
             return new Answer(Answer.Kind.TOLD, told(question));
@@ -52,7 +52,7 @@ public record DeliveryVictim(ServingNode node) {
         };
     }
 
-    /** Only the recipient's model heeds the division. */
+    /** Starts a case. Only the recipient's model uses the division. */
     private String apply(String service, String title) {
         Map<String, Object> form = Map.of("title", title, "division", Reckoning.EAST);
         return node.engine().cases().start(FaultVictim.APPLICANT, service, form, title);
@@ -62,7 +62,7 @@ public record DeliveryVictim(ServingNode node) {
         try {
             node.engine().tasks().complete(FaultVictim.CLERK, task, Map.of("mark", 1));
         } catch (EngineException.AlreadyDone before) {
-            // by the attempt whose answer died with its node
+            // completed by an earlier attempt, whose response was lost in the crash
         }
         return OK;
     }

@@ -12,8 +12,8 @@ import org.chancery.engine.Shards;
 import org.chancery.perf.Spread;
 
 /**
- * {@code ./chancery bench failover [kills]}: the leader of three processes is killed again and again while people work.
- * Somebody at another node completes a task right after each kill; measured is how long that takes.
+ * {@code ./chancery bench failover [kills]}: repeatedly kills the leader of three processes under load, and measures
+ * how long a task completion on another node takes right afterwards.
  */
 public final class FailoverBench {
 
@@ -24,7 +24,7 @@ public final class FailoverBench {
 
     private FailoverBench() {}
 
-    /** Ends the process with status 1 if anything was lost, happened twice, or was told wrongly. */
+    /** Runs the benchmark. Exits with status 1 on any lost or duplicated change, or incorrect response. */
     public static void run(String[] arguments) throws Exception {
         int kills = Integer.parseInt(arguments.length > 0 ? arguments[0] : KILLS);
         Path folder = Files.createTempDirectory("failover");
@@ -69,9 +69,9 @@ public final class FailoverBench {
     }
 
     /**
-     * Kills the leader, and tells how long a completion at another node takes then. Refusals cost time like everything else.
+     * Kills the leader and returns the seconds until a completion succeeds on another node, including retries.
      *
-     * @param serial of the case that is filed for it; no other one has it
+     * @param serial a unique serial number for the case that is submitted
      */
     public static double seconds(VictimCluster cluster, int leader, int node, long serial)
             throws IOException, InterruptedException {

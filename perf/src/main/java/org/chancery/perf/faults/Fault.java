@@ -13,10 +13,10 @@ import java.util.Set;
 import org.chancery.perf.hosts.TestDisk;
 import org.chancery.perf.hosts.TestNetwork.Deaf;
 
-/** What is done to one node while the others go on. */
+/** A fault injected into one node while the others keep running. */
 enum Fault {
     KILLED(Sort.PROCESS),
-    /** For longer than an election takes: when it goes on, another one leads. */
+    /** Paused for longer than an election, so another node leads when it resumes. */
     STOPPED(Sort.PROCESS),
     CUT_OFF(Sort.NETWORK),
     HEARING_NOTHING(Sort.NETWORK),
@@ -32,12 +32,12 @@ enum Fault {
     private static final int MOST_WRITES_A_SECOND = 40;
     private static final int MOST_SECONDS_WRONG = 2 * 3_600;
 
-    /** No clock is ever further ahead, or behind. */
+    /** The largest clock offset, in either direction. */
     static final Duration MOST_WRONG = Duration.ofSeconds(MOST_SECONDS_WRONG);
 
     private final Sort sort;
 
-    /** What of a node fails; all but its process takes a host of its own. */
+    /** The part of a node that fails. All except process faults need a separate host per node. */
     private enum Sort {
         PROCESS,
         NETWORK,
@@ -49,7 +49,11 @@ enum Fault {
         this.sort = sort;
     }
 
-    /** Those that can be made, in any order. @param onHosts whether each node has a host of its own */
+    /**
+     * Returns the supported faults in random order.
+     *
+     * @param onHosts whether each node has its own host
+     */
     static List<Fault> possible(boolean onHosts, Random random) {
         List<Fault> faults = new ArrayList<>(Arrays.stream(values())
                 .filter(fault -> fault.isPossible(onHosts))
@@ -58,7 +62,7 @@ enum Fault {
         return faults;
     }
 
-    /** Those that cannot be made on this machine. */
+    /** Returns the faults that cannot be injected on this machine. */
     static List<Fault> leftOut(boolean onHosts) {
         return Arrays.stream(values())
                 .filter(fault -> !fault.isPossible(onHosts))
@@ -69,7 +73,10 @@ enum Fault {
         return sort == Sort.PROCESS || onHosts && (this != DISK_SLOW || TestDisk.canBeSlow());
     }
 
-    /** The first of each sort, and both of a process: one that was stopped goes on where it was, one that was killed does not. */
+    /**
+     * Returns the first fault of each category, plus both process faults, since a paused process keeps its state and a
+     * killed one does not.
+     */
     static List<Fault> oneOfEach(List<Fault> faults) {
         Set<Sort> seen = EnumSet.noneOf(Sort.class);
         return faults.stream()
@@ -77,7 +84,7 @@ enum Fault {
                 .toList();
     }
 
-    /** @param random how bad it is */
+    /** @param random determines the severity */
     void strike(VictimCluster cluster, int node, Random random) throws IOException, InterruptedException {
         switch (this) {
             case KILLED -> cluster.kill(node);
@@ -97,7 +104,7 @@ enum Fault {
         }
     }
 
-    /** Ends it, and does what an operator does after it. */
+    /** Ends the fault and performs the operator's recovery steps. */
     void end(VictimCluster cluster, int node) throws IOException, InterruptedException {
         switch (this) {
             case KILLED -> cluster.start(node);
@@ -106,7 +113,7 @@ enum Fault {
                 cluster.hosts().network().heal(node);
             case DISK_FULL -> {
                 cluster.hosts().disk(node).makeRoom();
-                cluster.kill(node); // what could not be written, a node finds out at its start (OPERATING.md)
+                cluster.kill(node); // a node detects failed writes at startup (OPERATING.md)
                 cluster.start(node);
             }
             case DISK_SLOW -> cluster.hosts().disk(node).speedUp(cluster.pid(node));

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.trial.PostgresServer;
 
-/** {@code ./chancery bench faults [rounds] [seed] [postgresql]}: 500 rounds on H2 unless told otherwise. */
+/** {@code ./chancery bench faults [rounds] [seed] [postgresql]}: crash recovery, by default 500 rounds on H2. */
 public final class FaultBench {
 
     private static final String ROUNDS = "500";
 
     private FaultBench() {}
 
-    /** Ends the process with status 1 if anything was lost or happened twice. */
+    /** Runs the benchmark. Exits with status 1 on any lost or duplicated change. */
     public static void run(String[] arguments) throws Exception {
         int rounds = Integer.parseInt(arguments.length > 0 ? arguments[0] : ROUNDS);
         long seed = arguments.length > 1 ? Long.parseLong(arguments[1]) : System.nanoTime();

@@ -16,12 +16,12 @@ import org.chancery.engine.gate.GateSteps.Step;
 import org.chancery.engine.trial.PostgresServer;
 
 /**
- * Seeded rounds of killing a node at a step of the gate and starting it again. Each start reckons up what the one
- * before left behind. Where the rows are kept by a PostgreSQL server, that one dies with each third node.
+ * Runs seeded rounds that kill a node at a commit gate step and restart it. Each start verifies the state left by the
+ * previous one. With PostgreSQL, the server is also killed in every third round.
  */
 public final class FaultRounds {
 
-    /** A folder is used for so many rounds; then a fresh one, so that reckoning up stays quick. */
+    /** A fresh directory is used after this many rounds, to keep verification fast. */
     private static final int ROUNDS_PER_FOLDER = 21;
 
     private static final int MAX_OCCURRENCE = 12;
@@ -34,12 +34,12 @@ public final class FaultRounds {
     private final Optional<PostgresServer> server;
     private final Map<Step, Integer> deaths = new EnumMap<>(Step.class);
 
-    /** @param folder where the nodes' data and output are kept */
+    /** @param folder the directory for the nodes' data and output */
     public FaultRounds(Path folder, long seed, PrintStream out) {
         this(folder, seed, out, Optional.empty());
     }
 
-    /** @param server keeps the nodes' rows, if it is not H2 */
+    /** @param server the nodes' database server; empty for H2 */
     public FaultRounds(Path folder, long seed, PrintStream out, Optional<PostgresServer> server) {
         this.server = server;
         this.folder = folder;
@@ -48,9 +48,7 @@ public final class FaultRounds {
         out.println("fault rounds, seed " + seed);
     }
 
-    /**
-     * @return what went wrong, empty if nothing did
-     */
+    /** @return the violations; empty if there are none */
     public List<String> run(int rounds) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         List<String> wrong = new ArrayList<>();
@@ -123,7 +121,7 @@ public final class FaultRounds {
         return victim.exitValue();
     }
 
-    /** Of the folder's database on the server. */
+    /** Returns the name of the PostgreSQL database for a data directory. */
     private static String name(Path data) {
         return data.getFileName().toString().replace('-', '_');
     }

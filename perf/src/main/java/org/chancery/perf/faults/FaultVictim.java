@@ -27,8 +27,9 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 
 /**
- * The process that is killed: three voters and an engine, without Spring. It starts on the folder of its predecessor,
- * reckons up, then works until it dies at the step and occurrence it was told; without a step it only reckons up.
+ * The process that crashes: three voters and an engine, without Spring. It starts in its predecessor's directory,
+ * checks consistency, and then runs load until the given step and occurrence. Without a step, it only checks
+ * consistency.
  */
 public final class FaultVictim {
 
@@ -36,13 +37,13 @@ public final class FaultVictim {
     static final Actor CLERK = new Actor("p-clerk", "amr", Set.of(Actor.Role.CLERK), Set.of("amr"));
     static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
-    /** Exit status of a death that was meant. */
+    /** The exit status of a planned crash. */
     static final int KILLED = 86;
 
-    /** Exit status if something was lost or done twice. */
+    /** The exit status if a change was lost or duplicated. */
     static final int WRONG = 1;
 
-    /** Environment variable with the address of a PostgreSQL database that keeps the rows; without it H2 does. */
+    /** The environment variable with a PostgreSQL URL. If it is unset, H2 is used. */
     public static final String DATABASE = "CHANCERY_FAULTS_DATABASE";
 
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
@@ -52,7 +53,7 @@ public final class FaultVictim {
 
     private FaultVictim() {}
 
-    /** @param args data folder, name of this round, and optionally step and occurrence */
+    /** @param args the data directory, the name of this round, and optionally the step and occurrence */
     public static void main(String[] args) throws Exception {
         Path folder = Path.of(args[0]);
         AtomicBoolean armed = new AtomicBoolean();
@@ -97,7 +98,7 @@ public final class FaultVictim {
         }
     }
 
-    /** Under a key a repeated start acts once, so a client that was refused or is in doubt simply asks again. */
+    /** Starts a case with an idempotency key, retrying after a rejection or an unknown outcome. */
     static String start(Engine engine, String key) {
         return PATIENT.on(() -> engine.cases().start(APPLICANT, "round", Reckoning.form(key), key));
     }
@@ -115,7 +116,7 @@ public final class FaultVictim {
                 .orElseThrow(() -> new IllegalStateException("the task of " + number + " is not there"));
     }
 
-    /** @param model a file beside this class */
+    /** @param model a resource in this class's package */
     static EngineConfig config(Path folder, String model, boolean runJobs) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
         for (String name : List.of(model, "apply.form", "check.form")) {
@@ -132,7 +133,7 @@ public final class FaultVictim {
                 runJobs);
     }
 
-    /** H2 in the folder, unless the environment names another one. */
+    /** Returns H2 in the directory, unless the environment specifies PostgreSQL. */
     public static EngineConfig.Database database(Path folder) {
         String address = System.getenv(DATABASE);
         return address == null
@@ -155,7 +156,7 @@ public final class FaultVictim {
             if (step != Step.PROPOSING) {
                 Runtime.getRuntime().halt(KILLED);
             }
-            // between proposing and the quorum's answer: somewhere within the few milliseconds that it takes
+            // crash at a random point in the few milliseconds between the proposal and the quorum's response
             long delay = Math.floorMod(record.id().getLeastSignificantBits(), MAX_DELAY_MICROS) * 1000L;
             Thread.ofPlatform().start(() -> {
                 LockSupport.parkNanos(delay);

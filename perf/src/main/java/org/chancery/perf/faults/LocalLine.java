@@ -19,10 +19,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-/**
- * How people reach a node, whatever is wrong with its network: by a socket in the file system. A question and an answer go
- * over it as text.
- */
+/** Text requests and responses over a Unix domain socket, so clients can reach a node despite network faults. */
 public final class LocalLine {
 
     private static final ScheduledExecutorService WATCH = Executors.newSingleThreadScheduledExecutor(
@@ -30,9 +27,9 @@ public final class LocalLine {
 
     private LocalLine() {}
 
-    /** Answers until the process ends; each question on a thread of its own. */
+    /** Serves requests until the process exits, each on its own thread. */
     public static void answer(Path socket, UnaryOperator<String> answerer) throws IOException {
-        Files.deleteIfExists(socket); // of a process that was killed
+        Files.deleteIfExists(socket); // left by a killed process
         ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         server.bind(UnixDomainSocketAddress.of(socket), 100);
         Thread.ofPlatform().name("line").start(() -> {
@@ -51,13 +48,13 @@ public final class LocalLine {
         try (caller) {
             write(caller, answerer.apply(read(caller)));
         } catch (IOException gone) {
-            // whoever asked waits no longer
+            // the caller has stopped waiting
         }
     }
 
     /**
-     * @throws ConnectException if nobody is there: the question was not put
-     * @throws IOException if no answer came in time: whether the question arrived is not known
+     * @throws ConnectException if no node is listening; the request was not sent
+     * @throws IOException if no response arrived in time; the outcome is unknown
      */
     public static String ask(Path socket, String question, Duration patience) throws IOException {
         try (SocketChannel node = SocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -80,7 +77,7 @@ public final class LocalLine {
     private static void connect(SocketChannel line, Path socket) throws ConnectException {
         try {
             line.connect(UnixDomainSocketAddress.of(socket));
-        } catch (IOException nobody) { // also where no node has ever listened yet
+        } catch (IOException nobody) { // includes the case that the socket file does not exist yet
             ConnectException told = new ConnectException(socket + ": " + nobody.getMessage());
             told.initCause(nobody);
             throw told;

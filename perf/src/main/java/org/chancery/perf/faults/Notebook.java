@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a client of the node remembers across its deaths: which calls it made and which were acknowledged. A line is
- * handed to the operating system before the next call begins, so it survives the death of this process.
+ * A client's log of the calls it made and those that were acknowledged. Each line is passed to the operating system
+ * before the next call, so it survives a crash of this process.
  */
 final class Notebook {
 
@@ -23,7 +23,7 @@ final class Notebook {
         this.file = file;
     }
 
-    /** What was noted so far. */
+    /** The contents of the log. */
     record Notes(Set<String> asked, Map<String, String> started, Set<String> completed) {}
 
     void asked(String key) {

@@ -18,10 +18,13 @@ import org.chancery.engine.Engine;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
-/** Compares what a client was told with what engine and ledger hold after a restart: nothing lost, nothing twice. */
+/**
+ * Compares a client's acknowledged calls with the engine and ledger after a restart, to find lost or duplicated
+ * changes.
+ */
 final class Reckoning {
 
-    /** The division of every other case, and the name of its shard where it has one. */
+    /** The division of every second case, and the name of its shard if there is one. */
     static final String EAST = "east";
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -29,7 +32,7 @@ final class Reckoning {
     private static final long SETTLING_SECONDS = 60;
     private static final long AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    /** How a record tells that a visit has ended: by itself, or together with its begin. */
+    /** The transition types that end an activity instance, either alone or combined with its start. */
     private static final Set<String> ENDS = Set.of("completed", "passed");
 
     private final Engine engine;
@@ -40,7 +43,7 @@ final class Reckoning {
 
     /**
      * @param shards the engine of each shard that {@code engine} covers
-     * @param jobs elements of the model through which the job executor takes every case
+     * @param jobs the model elements that the job executor runs in every case
      */
     Reckoning(Engine engine, List<Engine> shards, List<String> jobs, Notebook.Notes notes) {
         this.jobs = jobs;
@@ -49,7 +52,7 @@ final class Reckoning {
         this.notes = notes;
     }
 
-    /** Everything that is wrong; empty if all is well. */
+    /** Returns all violations; empty if there are none. */
     List<String> faults() {
         acknowledgedStartsStand();
         repeatedStartsActOnce();
@@ -59,7 +62,7 @@ final class Reckoning {
         return faults;
     }
 
-    /** The same of another node of the cluster, which need not make every call once more. */
+    /** Checks a further cluster node, without repeating every call again. */
     List<String> faultsOfAnother() {
         acknowledgedStartsStand();
         jobs.forEach(this::ranOnceInEachCase);
@@ -77,7 +80,7 @@ final class Reckoning {
         });
     }
 
-    /** Every call that was ever made is made again: it answers with its case, and no further case comes of it. */
+    /** Repeats every call. Each must return its original case and create no new one. */
     private void repeatedStartsActOnce() {
         for (String key : notes.asked()) {
             String number = FaultVictim.start(engine, key);
@@ -92,7 +95,10 @@ final class Reckoning {
         }
     }
 
-    /** Waits for those that are outstanding, and until this node shows what came of them: the last one may end its case. */
+    /**
+     * Checks that a job ran once per case. First waits until pending jobs are done and replayed, since the last may end
+     * its case.
+     */
     private void ranOnceInEachCase(String job) {
         int cases = cases().size();
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLING_SECONDS);
@@ -114,7 +120,7 @@ final class Reckoning {
         });
     }
 
-    /** What the ledger tells of the tasks, against which cases the engine says have ended. */
+    /** Compares the task completions in the ledger with the ended cases in the engine. */
     private void completionsStandOnce() {
         Map<String, Integer> completions = ends("check");
         noneTwice("check", completions);
@@ -131,7 +137,7 @@ final class Reckoning {
         }
     }
 
-    /** How often the ledgers tell that a visit to this element has ended, by the case's pseudonym. */
+    /** Counts the completed instances of an element in the ledgers, by case pseudonym. */
     private Map<String, Integer> ends(String element) {
         Map<String, Integer> ends = new HashMap<>();
         shards.forEach(shard -> count(shard.ledger(), element, ends));
@@ -163,7 +169,7 @@ final class Reckoning {
         }
     }
 
-    /** Where the database of any shard is not what all of its ledger says. */
+    /** Returns the differences between each shard's database and its full ledger. */
     static List<String> audit(List<Engine> shards) {
         return shards.stream()
                 .flatMap(shard -> differences(shard).stream()
@@ -175,7 +181,7 @@ final class Reckoning {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLING_SECONDS);
         AuditReport report;
         long size;
-        do { // what the ledger gets meanwhile, an election's barrier or another shard's anchor, the audit need not hold
+        do { // the audit need not cover entries added meanwhile, such as an election barrier or another shard's anchor
             size = shard.ledger().head().size();
             report = shard.audit(FaultVictim.AUDITOR);
         } while (report.head() < size && System.nanoTime() < end);

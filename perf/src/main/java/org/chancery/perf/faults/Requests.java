@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Counts every request that people make: answered at once, answered when it was repeated, or failed. Thread-safe. */
+/** Runs client requests with retries, and counts immediate successes, retried successes and failures. Thread-safe. */
 final class Requests {
 
     private final int attempts;
@@ -13,12 +13,12 @@ final class Requests {
     private long failed;
     private long longestNanos;
 
-    /** @param attempts after so many without an answer a request has failed */
+    /** @param attempts the number of unsuccessful attempts after which a request fails */
     Requests(int attempts) {
         this.attempts = attempts;
     }
 
-    /** Makes one; empty if it failed. */
+    /** Executes a request; empty if it failed. */
     Optional<String> make(Supplier<Answer> attempt) {
         long begun = System.nanoTime();
         int made = 0;

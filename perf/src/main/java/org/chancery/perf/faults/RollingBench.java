@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import org.chancery.perf.Machine;
 import org.chancery.perf.Sizes;
 
-/** {@code ./chancery bench rolling [times]}: all nodes are restarted in turn while people work; twice unless told otherwise. */
+/** {@code ./chancery bench rolling [times]}: restarts all nodes in turn under load, twice by default. */
 public final class RollingBench {
 
     private RollingBench() {}
 
-    /** Ends the process with status 1 if a request failed, or anything was lost, happened twice, or was told wrongly. */
+    /**
+     * Runs the benchmark. Exits with status 1 on any failed request, lost or duplicated change, or incorrect response.
+     */
     public static void run(String[] arguments) throws Exception {
         int times = Sizes.of("rolling [TIMES]", arguments, 2).getFirst();
         Path folder = Files.createTempDirectory("rolling");

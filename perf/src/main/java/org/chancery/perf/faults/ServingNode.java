@@ -19,7 +19,7 @@ import org.chancery.ledger.Head;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 
-/** Ledger and engines of one process of a {@link VictimCluster}, and what it is asked whatever its people do. */
+/** The ledger and engines of one {@link VictimCluster} process, with the requests common to all workloads. */
 public final class ServingNode {
 
     private static final Actor ADMINISTRATOR =
@@ -30,7 +30,7 @@ public final class ServingNode {
     private final ShardedEngine engine;
     private volatile boolean stopping;
 
-    /** Starts it; the engine is named after the voter. */
+    /** Starts the node. The engine is named after the voter. */
     public ServingNode(QuorumConfig ledger, EngineConfig config) {
         this(ledger, config, GateSteps.NONE);
     }
@@ -46,14 +46,16 @@ public final class ServingNode {
         return engine;
     }
 
-    /** The engine of each shard, the main one's first. */
+    /** Returns the engine of each shard, main shard first. */
     List<Engine> shards() {
         return engine.shards().all().stream()
                 .map(shard -> engine.shards().engine(shard.name()))
                 .toList();
     }
 
-    /** Answers until SIGTERM. Then, as the console's server does, it takes nothing new, hangs up on all, and closes. */
+    /**
+     * Serves until SIGTERM. Then, like the console's server, it rejects new requests, drops running ones and closes.
+     */
     public void serve(Path socket, Function<String[], Answer> answerer) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "node-stop"));
         LocalLine.answer(socket, question -> answer(question, answerer).toString());
@@ -74,7 +76,7 @@ public final class ServingNode {
         quorum.close();
     }
 
-    /** Answers what is asked about the node itself. */
+    /** Handles a request about the node itself. */
     public String told(String[] question) {
         return switch (question[0]) {
             case "role" -> role(question[1]);
@@ -96,7 +98,7 @@ public final class ServingNode {
         };
     }
 
-    /** On a busy machine a node answers late now and then, and no shard is added without it. */
+    /** Adds a shard. This needs every node, so a late response on a busy machine becomes a retryable error. */
     private void addShard(String name, String jurisdiction) {
         try {
             engine.shards().add(ADMINISTRATOR, name, Set.of(jurisdiction));
@@ -114,7 +116,7 @@ public final class ServingNode {
                 .orElse("not begun");
     }
 
-    /** Size and root of a ledger, and the hash of the state that follows from all of it; refuses until that is known. */
+    /** Returns a ledger's size and root, and the hash of the resulting state. Throws until that hash is available. */
     private static String state(Engine shard) {
         Head head = shard.ledger().head();
         return shard.integrity()

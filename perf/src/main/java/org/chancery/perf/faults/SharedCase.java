@@ -12,7 +12,7 @@ import org.chancery.perf.history.Linearizability;
 import org.chancery.perf.history.Linearizability.Verdict;
 import org.chancery.perf.history.Operation;
 
-/** A case that several people work at, and everything they asked and were told of it. */
+/** A case that several clients use concurrently, with the history of their calls and responses. */
 final class SharedCase {
 
     private final String key;
@@ -20,7 +20,7 @@ final class SharedCase {
     private volatile String number = "";
     private volatile String task = "";
 
-    /** @param key under which it is filed */
+    /** @param key the idempotency key of the submission */
     SharedCase(String key) {
         this.key = key;
     }
@@ -33,7 +33,7 @@ final class SharedCase {
         return number;
     }
 
-    /** Where a case is, as its number says. */
+    /** Returns the shard encoded in a case number. */
     static String shardOf(String number) {
         return number.toLowerCase(Locale.ROOT).endsWith("-" + Reckoning.EAST) ? Reckoning.EAST : Shards.MAIN;
     }
@@ -42,7 +42,7 @@ final class SharedCase {
         return task;
     }
 
-    /** It is filed: from now on others may work at it. */
+    /** Marks the case as submitted, so that other clients can use it. */
     void filed(String newNumber, String newTask) {
         number = newNumber;
         task = newTask;
@@ -56,7 +56,7 @@ final class SharedCase {
         return history.size();
     }
 
-    /** What is wrong with its history, which is told whole; empty if it is linearizable. */
+    /** Returns a violation report with the full history; empty if the history is linearizable. */
     synchronized Optional<String> fault() {
         var result = Linearizability.check(new CaseTask(), history);
         if (result.verdict() == Verdict.LINEARIZABLE) {
@@ -73,7 +73,7 @@ final class SharedCase {
                         "")));
     }
 
-    /** With times in milliseconds since the first call. */
+    /** Formats an operation, with times in milliseconds since the first call. */
     private static String told(Operation<CaseTask.Call, String> operation, long begun) {
         return "  %8.1f to %8s  %s: %s → %s"
                 .formatted(

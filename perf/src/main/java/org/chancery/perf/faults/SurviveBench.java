@@ -4,14 +4,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** {@code ./chancery bench survive [minutes] [seed]}: 30 minutes unless told otherwise. */
+/** {@code ./chancery bench survive [minutes] [seed]}: injects faults into a cluster, by default for 30 minutes. */
 public final class SurviveBench {
 
     private static final String MINUTES = "30";
 
     private SurviveBench() {}
 
-    /** Ends the process with status 1 if anything was lost, happened twice, or was told wrongly. */
+    /** Runs the benchmark. Exits with status 1 on any lost or duplicated change, or incorrect response. */
     public static void run(String[] arguments) throws Exception {
         long minutes = Long.parseLong(arguments.length > 0 ? arguments[0] : MINUTES);
         long seed = arguments.length > 1 ? Long.parseLong(arguments[1]) : System.nanoTime();

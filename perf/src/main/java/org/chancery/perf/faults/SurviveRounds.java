@@ -18,9 +18,9 @@ import org.chancery.perf.hosts.TestHosts;
 import org.chancery.testkit.Tool;
 
 /**
- * Seeded rounds in which something bad happens to one node of three, while people work at all of them, in two shards. The
- * other two go on meanwhile. In the end everything acknowledged is there once, every job has run once, every history is
- * linearizable, and all nodes agree.
+ * Runs seeded rounds that inject a fault into one of three nodes, while clients use all nodes and two shards. The other
+ * two nodes must keep working. At the end, every acknowledged change exists once, every job has run once, every history
+ * is linearizable, and all nodes agree.
  */
 public final class SurviveRounds {
 
@@ -34,7 +34,7 @@ public final class SurviveRounds {
 
     private static final Duration STANDSTILL = Duration.ofMinutes(1);
 
-    /** The node that keeps its rows in PostgreSQL where it can; the others have H2. */
+    /** The node that uses PostgreSQL, if available; the others use H2. */
     private static final int ON_POSTGRES = 0;
 
     private final Path folder;
@@ -43,7 +43,7 @@ public final class SurviveRounds {
     private final PrintStream out;
     private final List<String> wrong = new ArrayList<>();
 
-    /** @param folder where the nodes' data and output are kept; its path is short */
+    /** @param folder the directory for the nodes' data and output; its path must be short */
     public SurviveRounds(Path folder, long seed, PrintStream out) {
         this.folder = folder;
         this.seed = seed;
@@ -52,16 +52,16 @@ public final class SurviveRounds {
         tell("survival of a cluster, seed %d", seed);
     }
 
-    /** With the time, by which the nodes' output is found. */
+    /** Logs with a timestamp, for correlation with the nodes' output. */
     private void tell(String what, Object... details) {
         out.printf(Locale.ROOT, "%tT ", ZonedDateTime.now());
         out.printf(Locale.ROOT, what + "%n", details);
     }
 
     /**
-     * @param atLeast every fault comes once before any comes again, until that much time is over; zero for one fault of
-     *     each sort, shortly, with both kill and stop
-     * @return what went wrong, empty if nothing did
+     * @param atLeast how long to keep cycling through all faults; zero for one short fault per category, including both
+     *     kill and stop
+     * @return the violations; empty if there are none
      */
     public List<String> run(Duration atLeast) throws IOException, InterruptedException {
         Optional<String> lack = TestHosts.lack();
@@ -80,7 +80,7 @@ public final class SurviveRounds {
         }
     }
 
-    /** The server is on its node's host, so that the node reaches it also while it is cut off. */
+    /** Runs PostgreSQL on its node's host, so that the node can reach it even when partitioned. */
     private List<String> runOn(TestHosts hosts, Duration atLeast) throws IOException, InterruptedException {
         VictimCluster.Program victims = VictimCluster.victims(folder);
         if (!Tool.POSTGRESQL.isAvailable()) {
@@ -110,11 +110,11 @@ public final class SurviveRounds {
     }
 
     /**
-     * Stops and starts one node after the other, as for an upgrade. A request that is not answered is repeated once, at the
-     * next node, and none may fail then.
+     * Restarts the nodes one at a time, as for an upgrade. A failed request is retried once on the next node, and must
+     * then succeed.
      *
-     * @param times that each node is restarted
-     * @return what went wrong, empty if nothing did
+     * @param times how often each node is restarted
+     * @return the violations; empty if there are none
      */
     public List<String> roll(int times) throws IOException, InterruptedException {
         Requests requests = new Requests(2);
@@ -144,7 +144,7 @@ public final class SurviveRounds {
         awaitEachShard(cluster, people, people.doneByShard(), "after " + what + " was restarted");
     }
 
-    /** What happens to the nodes. */
+    /** The sequence of faults to apply to the nodes. */
     @FunctionalInterface
     private interface Course {
         void take(VictimCluster cluster, ClusterPeople people) throws IOException, InterruptedException;
@@ -199,7 +199,7 @@ public final class SurviveRounds {
                 what, (ended - struck) / 1e9, (System.nanoTime() - ended) / 1e9, people.done() - before);
     }
 
-    /** One node of three may fail for as long as it likes: the others go on. */
+    /** Waits for a completion in every shard, which must happen however long one of the three nodes is down. */
     private void awaitEachShard(
             VictimCluster cluster, ClusterPeople people, Map<String, Integer> before, String meanwhile)
             throws InterruptedException {

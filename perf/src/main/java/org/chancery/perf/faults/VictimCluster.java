@@ -22,10 +22,10 @@ import org.chancery.ledger.Signing;
 import org.chancery.perf.hosts.TestHosts;
 import org.chancery.perf.hosts.TestNetwork;
 
-/** Three nodes as three processes, on hosts of their own or all on this machine. Nodes are counted from 0. */
+/** Three nodes in three processes, on separate hosts or all on this machine. Nodes are numbered from 0. */
 public final class VictimCluster implements AutoCloseable {
 
-    /** The log's name, which every node is started with. */
+    /** The log origin used by every node. */
     public static final String ORIGIN = "chancery.test/survive";
 
     public static final int NODES = 3;
@@ -41,14 +41,14 @@ public final class VictimCluster implements AutoCloseable {
     private final Program program;
     private final Process[] nodes = new Process[NODES];
 
-    /** What a node runs. It answers on its line as a {@link ServingNode} does. */
+    /** The program that a node runs. It must serve its socket like a {@link ServingNode}. */
     @FunctionalInterface
     public interface Program {
 
-        /** @param arguments the node's data folder and the socket of its {@link LocalLine} */
+        /** @param arguments the node's data directory and its {@link LocalLine} socket */
         List<String> command(List<String> arguments);
 
-        /** The same, but that one node keeps its rows in the PostgreSQL database at this address. */
+        /** Returns a program in which one node uses the PostgreSQL database at this URL. */
         default Program withPostgres(int node, String address) {
             return arguments -> Path.of(arguments.getFirst()).endsWith(name(node))
                     ? Stream.concat(Stream.of("env", FaultVictim.DATABASE + "=" + address), command(arguments).stream())
@@ -57,27 +57,27 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** Nodes that are each a {@link ClusterVictim}. */
+    /** Returns a program that runs {@link ClusterVictim}. */
     static Program victims(Path folder) {
         return arguments -> Victims.command(folder, ClusterVictim.class, arguments);
     }
 
     /**
-     * Founds one unless the folder has one, starts its nodes and waits until they work.
+     * Bootstraps a cluster unless the directory has one, starts its nodes and waits until they are ready.
      *
-     * @param hosts one for each node; empty if they share this machine
+     * @param hosts one per node; empty if they share this machine
      */
     static VictimCluster ready(Path folder, Optional<TestHosts> hosts, Program program)
             throws IOException, InterruptedException {
         return ready(folder, hosts, hosts.map(TestHosts::network), program);
     }
 
-    /** The same on this machine. */
+    /** Launches a cluster on this machine. */
     public static VictimCluster ready(Path folder, Program program) throws IOException, InterruptedException {
         return ready(folder, Optional.empty(), Optional.empty(), program);
     }
 
-    /** The same with a network between the nodes; disk and clock are this machine's. */
+    /** Launches a cluster on a test network, with this machine's disk and clock. */
     public static VictimCluster ready(Path folder, TestNetwork network, Program program)
             throws IOException, InterruptedException {
         return ready(folder, Optional.empty(), Optional.of(network), program);
@@ -121,7 +121,7 @@ public final class VictimCluster implements AutoCloseable {
         Cluster.found(ORIGIN, seats, Signing.PLAIN);
     }
 
-    /** One for each node: the system may hand out again what was given back to it. */
+    /** Returns a distinct port per node; the system may hand out a released port again. */
     private static List<Integer> freePorts() throws IOException {
         Set<Integer> ports = new HashSet<>();
         while (ports.size() < NODES) {
@@ -130,7 +130,7 @@ public final class VictimCluster implements AutoCloseable {
         return List.copyOf(ports);
     }
 
-    /** One that is free on this machine just now. */
+    /** Returns a port that is currently free on this machine. */
     public static int freePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0)) {
             return socket.getLocalPort();
@@ -142,7 +142,7 @@ public final class VictimCluster implements AutoCloseable {
         return hosts.orElseThrow();
     }
 
-    /** Of all hosts alike. Nodes that share this machine go by its clock, which stays. */
+    /** Advances the clocks of all hosts equally. Does nothing if the nodes share this machine's clock. */
     void setClocksAhead(Duration ahead) throws IOException {
         for (int node = 0; hosts.isPresent() && node < NODES; node++) {
             hosts().clock(node).set(ahead);
@@ -165,7 +165,7 @@ public final class VictimCluster implements AutoCloseable {
         start(node, program.command(List.of(data(node).toString(), line(node).toString())));
     }
 
-    /** Another program in its place. */
+    /** Starts a different program in place of a node. */
     public void start(int node, List<String> command) throws IOException {
         ProcessBuilder process = hosts.map(own -> own.process(node, command))
                 .or(() -> network.map(own -> own.process(node, command)))
@@ -176,7 +176,7 @@ public final class VictimCluster implements AutoCloseable {
                 .start();
     }
 
-    /** SIGTERM; waits until it has ended. */
+    /** Sends SIGTERM and waits for the node to exit. */
     public void stop(int node) throws IOException, InterruptedException {
         nodes[node].destroy();
         if (!nodes[node].waitFor(READY.toSeconds(), TimeUnit.SECONDS)) {
@@ -184,7 +184,7 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** SIGKILL. */
+    /** Sends SIGKILL. */
     public void kill(int node) throws InterruptedException {
         nodes[node].destroyForcibly().waitFor();
     }
@@ -196,7 +196,7 @@ public final class VictimCluster implements AutoCloseable {
                 .waitFor();
     }
 
-    /** Empty while it runs. */
+    /** Returns the node's exit status; empty while it is running. */
     public OptionalInt exitStatus(int node) {
         return nodes[node].isAlive() ? OptionalInt.empty() : OptionalInt.of(nodes[node].exitValue());
     }
@@ -205,22 +205,22 @@ public final class VictimCluster implements AutoCloseable {
         return nodes[node].pid();
     }
 
-    /** Where its nodes are asked, the first one first. */
+    /** Returns the nodes' sockets, in node order. */
     public List<Path> lines() {
         return IntStream.range(0, NODES).mapToObj(this::line).toList();
     }
 
-    /** Numbers of its processes. */
+    /** Returns the nodes' process ids. */
     public List<Long> pids() {
         return Stream.of(nodes).map(Process::pid).toList();
     }
 
-    /** @throws IOException if it did not answer */
+    /** @throws IOException if the node did not respond */
     Answer ask(int node, String question, Duration patience) throws IOException {
         return Answer.of(LocalLine.ask(line(node), question, patience));
     }
 
-    /** Asks again for as long as a node refuses or has nothing to say; for what acts once however often it is asked. */
+    /** Retries while the node rejects the request or returns an empty response. For idempotent requests only. */
     public String insist(int node, String question) throws IOException, InterruptedException {
         long end = System.nanoTime() + READY.toNanos();
         while (true) {
@@ -235,7 +235,7 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** Has a node do something to which it says "ok". */
+    /** Sends a request and requires the response "ok". */
     public void order(int node, String question) throws IOException {
         Answer answer = ask(node, question, READY);
         if (!answer.text().equals("ok")) {
@@ -243,7 +243,7 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** Adds a shard, and waits until all nodes work in it. */
+    /** Adds a shard and waits until all nodes serve it. */
     public void addShard(String name, String jurisdiction) throws IOException, InterruptedException {
         order(0, "add-shard " + name + " " + jurisdiction);
         for (int node = 0; node < NODES; node++) {
@@ -252,12 +252,12 @@ public final class VictimCluster implements AutoCloseable {
         shards.add(name);
     }
 
-    /** Those that all nodes have begun, in the order in which they came. */
+    /** Returns the shards that all nodes have started, in order of creation. */
     public List<String> shards() {
         return List.copyOf(shards);
     }
 
-    /** Waits until all nodes have the same ledger and state hash in every shard; says what they have if they never do. */
+    /** Waits until all nodes have the same ledger and state hash in every shard. On timeout, describes their states. */
     public Optional<String> disagreement() throws IOException, InterruptedException {
         long end = System.nanoTime() + READY.toNanos();
         while (true) {
@@ -275,7 +275,7 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** What a node says of itself in a shard; empty if it says nothing. */
+    /** Returns a node's role in a shard; an empty string if it does not respond. */
     private String role(int node, String shard) {
         try {
             return ask(node, "role " + shard, SHORTLY).text();
@@ -284,7 +284,7 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** The shards in which it executes at present. */
+    /** Returns the shards that the node currently leads. */
     public List<String> ledBy(int node) {
         return shards.stream().filter(shard -> role(node, shard).equals("OPEN")).toList();
     }
@@ -308,7 +308,7 @@ public final class VictimCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until it leads or stands by in every shard. */
+    /** Waits until the node is the leader or a standby in every shard. */
     public void awaitReady(int node) throws IOException, InterruptedException {
         for (String shard : shards) {
             awaitReady(node, shard);
@@ -331,7 +331,7 @@ public final class VictimCluster implements AutoCloseable {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - 20), lines.size()));
     }
 
-    /** Ends them without mercy; their folders stay. */
+    /** Kills all nodes, keeping their directories. */
     @Override
     public void close() throws InterruptedException {
         for (Process node : nodes) {

@@ -11,26 +11,26 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How processes that are to die are started, quickly and small, and what is done with their folders. */
+/** Builds command lines for small, fast-starting child JVMs, and deletes their directories. */
 public final class Victims {
 
-    /** Settings of a JVM that lives for seconds, on a machine with others. */
+    /** Options for a short-lived JVM that shares the machine. */
     public static final List<String> SMALL = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
 
     private Victims() {}
 
-    /** @param folder where they share an archive of their classes */
+    /** @param folder the directory for the shared class data archive */
     static List<String> command(Path folder, Class<?> main, List<String> arguments) {
         return command(folder, main, SMALL, arguments);
     }
 
-    /** @param settings of the JVM */
+    /** @param settings the JVM options */
     public static List<String> command(Path folder, Class<?> main, List<String> settings, List<String> arguments) {
         String classPath = classPath();
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dlogback.configurationFile=org/chancery/perf/faults/victim-logback.xml",
-                "-Xlog:cds=off", // it tells of each signed jar whose classes it leaves out
+                "-Xlog:cds=off", // otherwise it logs every signed jar that it skips
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 classPath,
@@ -39,25 +39,28 @@ public final class Victims {
         command.addAll(1, buildSettings());
         command.addAll(arguments);
         if (settings.equals(SMALL) && onlyJars(classPath)) {
-            // Starting the JVM is most of a round: the first one that ends writes its classes for the others.
+            // JVM startup dominates a round, so the first JVM to exit writes a class archive for the others.
             command.addAll(1, keepingClasses(folder.resolve(main.getSimpleName() + ".jsa")));
         }
         return command;
     }
 
-    /** Settings of a JVM that writes its classes as it ends, and starts from them, as that of {@code ./chancery run} does. */
+    /** Returns options that write a class archive on exit and use it at startup, as {@code ./chancery run} does. */
     public static List<String> keepingClasses(Path archive) {
         return List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive);
     }
 
-    /** What the build tells the JVMs of tests about key files and pages of memory; benches say nothing. */
+    /** Returns the key store and memory page options that the build passes to test JVMs; benchmarks set none. */
     private static List<String> buildSettings() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(setting -> setting.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*"))
                 .toList();
     }
 
-    /** The victim needs no tests, and classes are shared from jars only: folders are left out if it lies in a jar. */
+    /**
+     * Returns the child's class path. If this class is in a jar, directories are omitted: the child needs no tests, and
+     * class sharing requires jars.
+     */
     public static String classPath() {
         String whole = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         String own = Victims.class
@@ -73,7 +76,7 @@ public final class Victims {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
-    /** The JVM shares classes of jars only. */
+    /** Returns whether all entries are jars, which class data sharing requires. */
     private static boolean onlyJars(String classPath) {
         return Stream.of(classPath.split(File.pathSeparator)).allMatch(entry -> Files.isRegularFile(Path.of(entry)));
     }

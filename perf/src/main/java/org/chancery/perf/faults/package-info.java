@@ -1,4 +1,2 @@
-/**
- * Fault runs: a node is killed at a chosen step of the gate, started again, and engine and ledger are compared.
- */
+/** Fault injection: kills a node at a chosen commit gate step, restarts it, and compares the engine with the ledger. */
 package org.chancery.perf.faults;

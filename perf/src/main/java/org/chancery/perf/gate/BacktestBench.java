@@ -28,8 +28,8 @@ import org.chancery.perf.Machine;
 import org.chancery.processes.est.EstService;
 
 /**
- * {@code bench backtest [CASES]}: how many whole cases of P01 a backtest tries in a second, on a ledger of three voters,
- * and how many of a thousand of their decisions come out the same when they are re-run.
+ * {@code bench backtest [CASES]}: measures how many complete business registration cases a backtest simulates per
+ * second on a three-voter ledger, and how many of a thousand decisions give the same result when re-run.
  */
 public final class BacktestBench {
 
@@ -87,7 +87,7 @@ public final class BacktestBench {
         return List.copyOf(numbers);
     }
 
-    /** Nobody looks into an inbox: making the cases takes far longer than what is measured. */
+    /** Runs one case, skipping inbox queries because setup already takes far longer than the measurement. */
     private static String make(P01Load load, int client, int serial) {
         String number = load.file(client, serial);
         for (int step = 0; step < P01Load.TASKS; step++) {
@@ -98,7 +98,7 @@ public final class BacktestBench {
         return number;
     }
 
-    /** As an auditor would, record by record, until there are enough. */
+    /** Re-runs decisions record by record, as an auditor would, until there are enough. */
     private static void rerun(Cases cases, List<String> numbers) {
         long began = System.nanoTime();
         List<Rerun.Finding> found = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Blocks of the load of {@link P01Load}: so many clients for so many seconds. */
+/** Runs {@link P01Load} in blocks with a fixed number of clients and a fixed duration. */
 final class CaseBlocks {
 
     private final int clients;

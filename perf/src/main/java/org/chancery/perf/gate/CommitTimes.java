@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.chancery.engine.gate.GateSteps;
 import org.chancery.ledger.Entry;
 
-/** Adds up how long commits spend from step to step. */
+/** Accumulates the time that commits spend between steps. */
 final class CommitTimes implements GateSteps {
 
     private final Map<Step, LongAdder> nanosBefore = new EnumMap<>(Step.class);

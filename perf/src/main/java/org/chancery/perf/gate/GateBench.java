@@ -18,8 +18,9 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.perf.Spread;
 
 /**
- * The same P01 load on three variants in interleaved blocks of one run: gated by three voters on H2, bare on H2, bare
- * on PostgreSQL with fsync. Prints ratios block by block, bytes per record and where a commit's time goes.
+ * Runs the same business registration load on three variants in interleaved blocks: gated by three voters on H2,
+ * ungated on H2, and ungated on PostgreSQL with fsync. Prints per-block ratios, bytes per record and a breakdown of
+ * commit time.
  */
 public final class GateBench {
 

@@ -28,9 +28,9 @@ import org.chancery.ledger.witness.Jury;
 import org.chancery.ledger.witness.Witness;
 
 /**
- * What it costs to judge a long lawful log from its first entry on, what a judge holds in memory, and what a restart of
- * its witness costs. Processor time of the judging thread; making the entries, which stands for reading them, is taken
- * off.
+ * Measures the cost of checking a long conformant log from the start, the checker's memory use, and the cost of a
+ * witness restart. Reports the checking thread's CPU time, minus the time to generate entries, which replaces reading
+ * them.
  */
 public final class JudgeCost {
 
@@ -39,10 +39,10 @@ public final class JudgeCost {
     private static final Pattern CASE = Pattern.compile("\"case\":\"([^\"]{20,})\"");
     private static final int WARM_UP = 20_000;
 
-    /** Cases that go on at the same time. */
+    /** The number of cases that run at the same time. */
     private static final int TOGETHER = 1_000;
 
-    /** More than a judge holds: most entries are of a case that it put by. */
+    /** More cases than a checker keeps in memory, so most entries belong to an evicted case. */
     private static final int CROWD = 20_000;
 
     private final Path folder;
@@ -56,8 +56,8 @@ public final class JudgeCost {
     }
 
     /**
-     * @param folder for temporary data; whoever calls deletes it
-     * @param entries about how many entries are judged
+     * @param folder a directory for temporary data, which the caller deletes
+     * @param entries the approximate number of entries to check
      */
     public static void run(Path folder, long entries) throws IOException, InterruptedException, ExecutionException {
         try (Quorum quorum = Quorum.start(
@@ -96,7 +96,7 @@ public final class JudgeCost {
         return new ManyCases(before, told, name.group(1), together);
     }
 
-    /** A judge by itself, which holds everything. */
+    /** Measures a standalone checker, which keeps all cases in memory. */
     private void judge(long size, boolean tell) {
         long made = processor();
         for (long leaf = 0; leaf < size; leaf += log.entries(leaf, size).size()) {}
@@ -169,7 +169,7 @@ public final class JudgeCost {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    /** Bytes in use. */
+    /** Returns the heap bytes in use after garbage collection. */
     private static long heap() {
         System.gc();
         System.gc();

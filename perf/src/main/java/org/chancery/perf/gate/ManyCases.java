@@ -12,14 +12,14 @@ import org.chancery.ledger.verify.MerkleFrontier;
 import org.chancery.ledger.witness.LogView;
 
 /**
- * A long lawful log made of one case that the engine did: what comes before it, then the case again and again, each time
- * under another name and at another time, some cases beside each other. Entries are made when they are read.
+ * A long conformant log built from one real case: the preceding entries, then interleaved copies of the case with
+ * different names and times. Entries are generated on demand.
  */
 final class ManyCases implements LogView {
 
     private static final int AT_ONCE = 256;
     private static final Pattern TIME = Pattern.compile("20\\d\\d-\\d\\d-\\d\\dT[0-9:.]+Z");
-    /** Between cases that begin together and the next ones; the times of a log hardly ever go back. */
+    /** The time between groups of concurrent cases, since timestamps in a log rarely go backwards. */
     private static final long APART_SECONDS = 2 * 3600;
 
     private final List<byte[]> before;
@@ -28,10 +28,10 @@ final class ManyCases implements LogView {
     private final int together;
 
     /**
-     * @param before entries that come first
-     * @param told entries of one case
-     * @param name of that case
-     * @param together cases that go on at the same time
+     * @param before the entries that come first
+     * @param told the entries of one case
+     * @param name the name of that case
+     * @param together the number of cases that run at the same time
      */
     ManyCases(List<byte[]> before, List<byte[]> told, String name, int together) {
         this.before = before;
@@ -42,12 +42,12 @@ final class ManyCases implements LogView {
         this.together = together;
     }
 
-    /** Entries of a case. */
+    /** Returns the number of entries in one case. */
     int length() {
         return told.size();
     }
 
-    /** How many entries there are with so many that are wanted: whole cases. */
+    /** Rounds a requested log size so that all cases are complete. */
     long whole(long wanted) {
         long block = (long) together * told.size();
         return before.size() + Math.max(1, (wanted - before.size()) / block) * block;
@@ -70,7 +70,7 @@ final class ManyCases implements LogView {
     }
 
     private String named(long serial) {
-        String number = "%09d".formatted(serial); // of one length, or a shorter one might follow digits of the name
+        String number = "%09d".formatted(serial); // fixed length, or a short number could merge with digits in the name
         return name.substring(0, name.length() - number.length()) + number;
     }
 

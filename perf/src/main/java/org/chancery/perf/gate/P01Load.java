@@ -11,23 +11,23 @@ import org.chancery.engine.trial.Insistence;
 import org.chancery.processes.est.EstService;
 
 /**
- * One case of P01 from application to licence, as its eight people would do it: the founder files, the registrar
- * grants, six departments claim and approve.
+ * Runs a business registration case from application to licence, acting as its eight users: the founder submits, the
+ * registrar grants, and six departments claim and approve.
  */
 public final class P01Load {
 
     private static final List<String> DEPARTMENTS = List.of("amr", "seal", "tax", "hrss", "nhsa", "hpf", "bank");
 
-    /** Where companies are, unless another one is named. */
+    /** The default division for companies. */
     public static final String DIVISION = "650102";
 
-    /** Tasks of one case, one for each department, counted from 0. */
+    /** The number of tasks per case: one per department, indexed from 0. */
     public static final int TASKS = DEPARTMENTS.size();
 
-    /** Engine transactions of one case: filing, and claiming and completing each task. */
+    /** The engine transactions per case: the submission, plus a claim and a completion per task. */
     static final int TRANSACTIONS = 1 + 2 * TASKS;
 
-    /** A busy machine may change the leader of a cluster; without one nobody is ever refused. */
+    /** Load may cause a leader change in a cluster. Without a cluster, no call needs a retry. */
     private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
 
     private static final long FIRST_NUMBER = 10_000_000;
@@ -59,18 +59,22 @@ public final class P01Load {
         return file(client, serial, DIVISION);
     }
 
-    /** The same for a company in this division. */
+    /** Submits an application for a company in this division. */
     public String file(int client, long serial, String division) {
         return PATIENT.on(
                 () -> cases.start(founder(client), EstService.KEY, application(serial, division), "bench-" + serial));
     }
 
-    /** Looks into the inbox of whose turn it is. @return the task's id */
+    /**
+     * Finds a task in the responsible clerk's inbox.
+     *
+     * @return the task id
+     */
     public String find(int client, int step, String number) {
         return among(PATIENT.on(() -> tasks.inbox(clerk(client, step))), step, number);
     }
 
-    /** The same from the case's page, which asks no other shard and reads no other case. */
+    /** Finds a task by case, which touches no other shard or case. */
     public String findInCase(int client, int step, String number) {
         return among(PATIENT.on(() -> tasks.inbox(clerk(client, step), number)), step, number);
     }
@@ -91,7 +95,7 @@ public final class P01Load {
         PATIENT.complete(tasks, clerk(client, step), task, entered(serial).get(step));
     }
 
-    /** What the offices enter differs from case to case, as it does in life. */
+    /** Returns each department's form input, varied per case for realism. */
     private static List<Map<String, Object>> entered(long serial) {
         String own = Long.toString(FIRST_NUMBER + serial * STRIDE % SPAN);
         return List.of(
@@ -104,7 +108,7 @@ public final class P01Load {
                 Map.of("bankOutcome", "approve", "bankNumber", "YY-2026-" + own));
     }
 
-    /** Who files for this client. */
+    /** Returns the applicant for this client. */
     public static Actor founder(int client) {
         return new Actor("p-founder-" + client, "public", Set.of(Actor.Role.APPLICANT), Set.of());
     }

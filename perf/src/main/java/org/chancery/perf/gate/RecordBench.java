@@ -11,12 +11,12 @@ import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 
-/** A few cases of P01, one after the other, and how many bytes each kind of record took. */
+/** Runs a few business registration cases in sequence and reports the size of each kind of record. */
 public final class RecordBench {
 
     private RecordBench() {}
 
-    /** Arguments: cases (20); a file for the public parts of the last case, one a line. */
+    /** Arguments: the number of cases (20), and a file for the last case's public parts, one per line. */
     public static void run(String[] arguments) throws Exception {
         int count = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20;
         Path folder = Files.createTempDirectory("chancery-bench-records");

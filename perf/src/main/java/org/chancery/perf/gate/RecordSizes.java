@@ -14,13 +14,13 @@ import java.util.stream.LongStream;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 
-/** Bytes per record, by what the record tells of: its first step, or its kind if it tells of none. */
+/** Bytes per record, grouped by the record's first transition, or by its kind if it has none. */
 final class RecordSizes {
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PAGE = 500;
 
-    /** Records that no case's progress makes: they are listed, but are no transition. */
+    /** Records unrelated to a case's progress. They are listed, but not counted as transitions. */
     private static final Set<String> NO_TRANSITION = Set.of("genesis", "barrier", "deployment", "technical", "schema");
 
     private record Size(long open, long sealed) {
@@ -63,7 +63,7 @@ final class RecordSizes {
         }
     }
 
-    /** The first that names an element of the diagram: values that were set stand before what was done with them. */
+    /** Returns the first transition with a diagram element, skipping the variable updates that precede it. */
     private static JsonNode first(JsonNode transitions) {
         for (JsonNode transition : transitions) {
             if (transition.has("element")) {

@@ -29,23 +29,26 @@ import org.chancery.processes.est.EstService;
 import org.chancery.rules.LegalClock;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** One way to run the same services: with the gate, or on a bare database. The rest is the same code. */
+/** One way to run the same services: with the commit gate, or directly on a database. All other code is the same. */
 public record Variant(String name, Cases cases, Tasks tasks, Runnable stop) implements AutoCloseable {
 
-    /** System property with the moment at which a run began; processes that share one agree on the time. */
+    /** The system property with a run's start time, so that its processes agree on the time. */
     public static final String BEGUN = "chancery.bench.begun";
 
-    /** System property that turns the job executor on. Comparisons leave it off: a {@link #bare} engine starts none. */
+    /**
+     * The system property that enables the job executor. Comparisons leave it off, since an {@link #bare} engine starts
+     * none.
+     */
     public static final String JOBS = "chancery.bench.jobs";
 
-    /** The holiday calendar has to cover the day, so the run takes place on a Monday morning of 2026. */
+    /** Starts on a Monday morning in 2026, because the holiday calendar must cover the date. */
     private static final Clock CLOCK = Clock.offset(
             Clock.systemUTC(),
             Duration.between(
                     Instant.parse(System.getProperty(BEGUN, Instant.now().toString())),
                     Instant.parse("2026-11-23T01:00:00Z")));
 
-    /** As many as a node has. */
+    /** The same pool size as a node. */
     private static final int CONNECTIONS = 24;
 
     static Variant gated(Path folder, Ledger ledger, PersonKeys keys, GateSteps steps) {
@@ -53,19 +56,19 @@ public record Variant(String name, Cases cases, Tasks tasks, Runnable stop) impl
         return new Variant("gated, three voters, H2", engine.cases(), engine.tasks(), engine::close);
     }
 
-    /** Gated, with a judge for each witness of the log. */
+    /** Creates a gated variant with a conformance checker for each witness. */
     static Variant gated(String name, Path folder, Ledger ledger, PersonKeys keys) {
         Engine engine = engine(folder, ledger, keys);
         ledger.witnesses().judge(engine::judge);
         return new Variant(name, engine.cases(), engine.tasks(), engine::close);
     }
 
-    /** An engine of this log with its services, and no witness. */
+    /** Starts an engine with its services on this ledger, without witnesses. */
     static Engine engine(Path folder, Ledger ledger, PersonKeys keys) {
         return EngineNode.start(config(new EngineConfig.Database.H2(folder)), ledger, keys, GateSteps.NONE);
     }
 
-    /** @param unused reads of the trail and of judgements, which the load does not make, would go there */
+    /** @param unused would serve reads of the audit trail and conformance findings, which the workload never makes */
     public static Variant bare(String name, EngineConfig.Database where, Ledger unused, PersonKeys keys)
             throws SQLException {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
@@ -88,7 +91,10 @@ public record Variant(String name, Cases cases, Tasks tasks, Runnable stop) impl
         });
     }
 
-    /** A node's own sessions in PostgreSQL wait for no disk, since the ledger is the log; here there is none. */
+    /**
+     * Opens a pool with durable commits. A node's PostgreSQL sessions skip the disk wait because the ledger is the log,
+     * but there is no ledger here.
+     */
     private static HikariDataSource open(EngineConfig.Database where) {
         if (!(where instanceof EngineConfig.Database.Postgres postgres)) {
             return NodeDatabase.open(where);
@@ -102,7 +108,7 @@ public record Variant(String name, Cases cases, Tasks tasks, Runnable stop) impl
         return new HikariDataSource(config);
     }
 
-    /** Of every engine that does this load. */
+    /** Returns the configuration shared by all engines that run this workload. */
     public static EngineConfig config(EngineConfig.Database database) {
         LegalClock china = LegalClock.china();
         return new EngineConfig(

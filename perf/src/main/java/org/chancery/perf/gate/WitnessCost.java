@@ -12,8 +12,8 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.perf.Spread;
 
 /**
- * What witnesses cost: the same load on an engine whose log two witnesses of the process cosign and judge, and on one
- * whose log has none, in turn. After each block it is seen how far the judges are behind, and waited for them.
+ * Measures witness overhead. The same load alternates between an engine whose log is cosigned and checked by two
+ * in-process witnesses and one without witnesses. After each block, it records the checkers' lag and waits for them.
  */
 public final class WitnessCost {
 
@@ -29,7 +29,7 @@ public final class WitnessCost {
         this.blocks = new CaseBlocks(CLIENTS, seconds);
     }
 
-    /** @param folder for temporary data; whoever calls deletes it */
+    /** @param folder a directory for temporary data, which the caller deletes */
     public static void run(Path folder, int seconds, int rounds) throws InterruptedException, ExecutionException {
         System.out.printf(
                 "WITNESSES: %d clients, cases of %d transactions, blocks of %d s in turn, %d rounds after one for"
@@ -61,7 +61,7 @@ public final class WitnessCost {
             double seconds = 0;
             long judged = 0;
             double without = 0;
-            // who begins changes, so that neither always runs after the other
+            // alternate the order, so that neither variant always runs second
             for (boolean watching : round % 2 == 0 ? new boolean[] {true, false} : new boolean[] {false, true}) {
                 if (!watching) {
                     without = blocks.run(off);
@@ -95,7 +95,7 @@ public final class WitnessCost {
                 Spread.of(behind), Spread.of(caughtUp));
     }
 
-    /** How many records every witness has stated its findings of. */
+    /** Returns the number of records covered by every witness's conformance statement. */
     private static long judged(Ledger ledger) {
         List<Long> stated = ledger.witnesses().lawfulness().stream()
                 .map(statement -> statement.head().size())

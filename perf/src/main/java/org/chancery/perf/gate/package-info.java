@@ -1,2 +1,2 @@
-/** {@code ./chancery bench gate}: what it costs to commit every transaction by a quorum. */
+/** {@code ./chancery bench gate}: the cost of committing every transaction through a quorum. */
 package org.chancery.perf.gate;

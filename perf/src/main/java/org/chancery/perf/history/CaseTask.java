@@ -4,31 +4,31 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A case with one task, as its people know it: it is filed under a key, then a clerk takes its task, gives it back, or
- * completes it. Whoever comes too late is told what has become of it: {@code held CLERK} or {@code done CLERK}.
+ * The sequential model of a case with one task. The case is submitted with an idempotency key, then clerks claim,
+ * release or complete the task. A conflicting call gets {@code held CLERK} or {@code done CLERK}.
  */
 public record CaseTask() implements Model<CaseTask.State, CaseTask.Call, String> {
 
-    /** What an act that was carried out is answered with. */
+    /** The response to a successful action. */
     public static final String DONE = "ok";
 
     private static final String UNKNOWN = "?";
 
-    /** What can be asked. */
+    /** The available actions. */
     public enum Act {
-        /** Files the case; answered with its number, always the same. */
+        /** Submits the case; always returns the same case number. */
         APPLY,
         CLAIM,
         RELEASE,
         COMPLETE,
-        /** Answered with {@code free}, {@code held CLERK} or {@code done CLERK}. */
+        /** Returns {@code free}, {@code held CLERK} or {@code done CLERK}. */
         LOOK
     }
 
-    /** @param clerk who acts; empty where it does not matter */
+    /** @param clerk the acting clerk; empty if irrelevant */
     public record Call(Act act, String clerk) {
 
-        /** As {@link #toString} writes it. */
+        /** Parses the format of {@link #toString}. */
         static Call of(String text) {
             String[] words = text.split(" ");
             return new Call(Act.valueOf(words[0].toUpperCase(Locale.ROOT)), words.length > 1 ? words[1] : "");
@@ -41,12 +41,12 @@ public record CaseTask() implements Model<CaseTask.State, CaseTask.Call, String>
     }
 
     /**
-     * @param number of the case; empty before it was filed, {@code ?} if nobody was told yet
-     * @param clerk who holds the task, or completed it; empty if nobody does
+     * @param number the case number; empty before submission, {@code ?} if no client has received it yet
+     * @param clerk the clerk who holds or completed the task; empty if none
      */
     public record State(String number, String clerk, boolean done) {
 
-        /** As whoever looks is told. */
+        /** Returns the response to a read. */
         String told() {
             return clerk.isEmpty() ? "free" : (done ? "done " : "held ") + clerk;
         }

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A history as text that shows it: a line for each client, time goes to the right, one column a tick.
+ * A history drawn as text, with one line per client. Time runs to the right, one tick per column.
  *
  * <pre>
  * register, linearizable: a title
@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
  * B         [ read > 1        ]
  * </pre>
  *
- * @param object what kind of object it is a history of
- * @param linearizable whether it is said to be
- * @param operations calls and answers as they stand there
+ * @param object the kind of object
+ * @param linearizable the expected verdict
+ * @param operations the calls and responses, as written
  */
 public record DrawnHistory(
         String object, boolean linearizable, String title, List<Operation<String, String>> operations) {
@@ -25,7 +25,7 @@ public record DrawnHistory(
     private static final Pattern HEAD = Pattern.compile("(\\w+), (not )?linearizable: (.+)");
     private static final Pattern DONE = Pattern.compile("\\[ ([^>~\\]]+?) *(?:> ([^\\]]+?) *]|~)");
 
-    /** Reads several; empty lines part them, and lines that begin with {@code #} are remarks. */
+    /** Parses several diagrams, separated by blank lines. Lines that start with {@code #} are comments. */
     public static List<DrawnHistory> read(List<String> lines) {
         List<DrawnHistory> all = new ArrayList<>();
         for (String line : lines) {

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.chancery.perf.history.Linearizability.Verdict;
 
 /**
- * {@code ./chancery bench histories [folder]}: tries the checker on histories whose verdict is known. Those of papers come
- * with it; a folder may hold Jepsen's of registers, as Knossos ({@code data/cas-register}) and Porcupine ({@code
- * test_data}) publish them.
+ * {@code ./chancery bench histories [directory]}: tests the checker on histories with known verdicts. Examples from the
+ * literature are bundled. The directory may hold Jepsen register histories, as published by Knossos
+ * ({@code data/cas-register}) and Porcupine ({@code test_data}).
  */
 public final class HistoriesBench {
 
@@ -32,7 +32,7 @@ public final class HistoriesBench {
         this.out = out;
     }
 
-    /** Ends the process with status 1 if a verdict is wrong. */
+    /** Runs the benchmark. Exits with status 1 if a verdict is wrong. */
     public static void run(String[] arguments) throws IOException {
         HistoriesBench bench = new HistoriesBench(System.out);
         bench.drawn();
@@ -46,7 +46,7 @@ public final class HistoriesBench {
         }
     }
 
-    /** @return the titles of those that were judged otherwise than they say */
+    /** @return the titles of the histories with an unexpected verdict */
     List<String> drawn() throws IOException {
         try (InputStream in = HistoriesBench.class.getResourceAsStream("drawn.txt")) {
             String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -92,7 +92,7 @@ public final class HistoriesBench {
         }
     }
 
-    /** A history is linearizable if that of each register in it is. */
+    /** Checks one file. A history is linearizable if the history of each of its registers is. */
     private void published(String name, String text) {
         long begun = System.nanoTime();
         var histories = JepsenHistory.read(text);

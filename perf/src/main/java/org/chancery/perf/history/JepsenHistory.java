@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Histories of registers as Jepsen writes them: events as EDN maps ({@code {:process 0, :type :ok, :f :read, :value 3}})
- * or as lines of its log ({@code INFO  jepsen.util - 0 :ok :read 3}). An event's place is its time.
+ * Parses Jepsen register histories, with events as EDN maps ({@code {:process 0, :type :ok, :f :read, :value 3}}) or as
+ * log lines ({@code INFO jepsen.util - 0 :ok :read 3}). An event's position is its time.
  */
 public final class JepsenHistory {
 
@@ -33,10 +33,10 @@ public final class JepsenHistory {
 
     private JepsenHistory() {}
 
-    /** @param logged whether a replacement that failed is told as one that found another text, as in logs of etcd */
+    /** @param logged whether a failed compare-and-set means a value mismatch, as in the etcd logs */
     private record Event(String process, String type, String f, String key, String value, boolean logged, long at) {}
 
-    /** The history of each register, by its key; one without a key has the empty one. */
+    /** Returns the history of each register by key. A register without a key uses the empty string. */
     public static Map<String, List<Operation<Register.Call, String>>> read(String text) {
         JepsenHistory history = new JepsenHistory();
         text.lines().filter(line -> !line.strip().startsWith(";")).forEach(history::line);
@@ -69,7 +69,7 @@ public final class JepsenHistory {
 
     private void event(Event event) {
         if (!KINDS.containsKey(event.f)) {
-            return; // what was done to the machines
+            return; // a fault injection event
         }
         if (event.type.equals("invoke")) {
             underWay.put(event.process, event);

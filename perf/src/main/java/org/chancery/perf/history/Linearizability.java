@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks for an order in which the operations of a history can have taken effect one by one (Wing and Gong 1993), and never
- * tries again to go on from the same state with the same operations left (Lowe 2017).
+ * Searches for a valid sequential order of a history's operations (Wing and Gong 1993), never revisiting the same state
+ * with the same remaining operations (Lowe 2017).
  *
- * <p>Histories of several objects are to be judged object by object: a history is linearizable if and only if that of each
- * object is (Herlihy and Wing 1990, theorem 1), and short ones are judged fast.
+ * <p>Check each object separately: a history is linearizable if and only if each object's history is (Herlihy and Wing
+ * 1990, theorem 1), and short histories are fast to check.
  */
 public final class Linearizability<S, C, A> {
 
-    /** So many ways to go on fit in memory, and take less than a minute. */
+    /** This many search states fit in memory and take less than a minute. */
     private static final int MOST_TRIED = 5_000_000;
 
     private final Model<S, C, A> model;
@@ -30,16 +30,16 @@ public final class Linearizability<S, C, A> {
     private List<Operation<C, A>> longest = List.of();
     private Optional<Operation<C, A>> stuckAt = Optional.empty();
 
-    /** What was found; of the histories of several objects together the last of these that one of them has. */
+    /** The result of a check, ordered by severity. The combined verdict for several objects is the maximum. */
     public enum Verdict {
         LINEARIZABLE,
-        /** There were more ways to try than fit in memory. */
+        /** The search space did not fit in memory. */
         NOT_DECIDED,
         NOT_LINEARIZABLE
     }
 
     /**
-     * @param longest the longest order that was found, of those that ended at an operation that fits nowhere
+     * @param longest the longest partial order that ended at an operation that could not be placed
      * @param stuckAt that operation
      */
     public record Result<C, A>(Verdict verdict, List<Operation<C, A>> longest, Optional<Operation<C, A>> stuckAt) {}
@@ -60,7 +60,7 @@ public final class Linearizability<S, C, A> {
         return new Result<>(search.search(), search.longest, search.stuckAt);
     }
 
-    /** What is left without an answer may never have taken effect, and needs no place. */
+    /** Runs the search. Operations without a response may never have taken effect, so they need not be placed. */
     private Verdict search() {
         S state = model.initial();
         Moment<C, A> now = start.next;
@@ -80,7 +80,7 @@ public final class Linearizability<S, C, A> {
                 }
                 continue;
             }
-            remember(now.operation); // it was answered, and took effect nowhere before
+            remember(now.operation); // reached a response whose call has not been linearized
             if (order.isEmpty()) {
                 return Verdict.NOT_LINEARIZABLE;
             }

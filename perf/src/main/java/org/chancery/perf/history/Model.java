@@ -3,21 +3,21 @@ package org.chancery.perf.history;
 import java.util.Optional;
 
 /**
- * What an object does when it is asked one thing at a time. States are values: equal ones behave alike.
+ * The sequential specification of an object. States are values: equal states behave the same.
  *
- * @param <S> its states
- * @param <C> calls
- * @param <A> answers
+ * @param <S> the state type
+ * @param <C> the call type
+ * @param <A> the response type
  */
 public interface Model<S, C, A> {
 
     S initial();
 
     /**
-     * The state after a call in this state.
+     * Returns the state after a call.
      *
-     * @param answer what the caller was told; empty if that is not known
-     * @return empty if the object would have answered otherwise here
+     * @param answer the response that the caller received; empty if unknown
+     * @return empty if that response is impossible in this state
      */
     Optional<S> after(S state, C call, Optional<A> answer);
 }

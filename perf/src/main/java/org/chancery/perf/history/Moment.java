@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A call or an answer in the line of all that is not placed yet; it can leave the line and come back to where it was. */
+/** A call or response in the linked list of events not yet linearized. It can be unlinked and restored in place. */
 final class Moment<C, A> {
 
-    /** Of the operation, from 0. */
+    /** The operation's index, from 0. */
     final int number;
 
     final Operation<C, A> operation;
 
-    /** Of a call: its answer; null if it has none, and of an answer itself. */
+    /** The response to this call; null if there is none, or if this node is a response. */
     final Moment<C, A> answer;
 
     private final boolean call;
@@ -28,7 +28,7 @@ final class Moment<C, A> {
         this.at = at;
     }
 
-    /** Everything by its time, behind a moment that is neither. Of one time, calls come first: they overlap then. */
+    /** Links all events by time behind a sentinel. At equal times calls come first, so those operations overlap. */
     static <C, A> Moment<C, A> line(List<Operation<C, A>> history) {
         List<Moment<C, A>> moments = new ArrayList<>();
         for (int i = 0; i < history.size(); i++) {
@@ -63,7 +63,7 @@ final class Moment<C, A> {
         }
     }
 
-    /** Whoever left last comes back first. */
+    /** Restores this node. Nodes must be restored in reverse order of removal. */
     void comeBack() {
         previous.next = this;
         if (next != null) {

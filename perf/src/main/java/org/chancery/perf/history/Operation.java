@@ -5,11 +5,11 @@ import java.util.Optional;
 /**
  * One operation of a history.
  *
- * @param client who called; for people to read
- * @param call what was asked
- * @param answer what came back; empty if nobody knows: it may have taken effect at any moment since, or never will
- * @param called when, on the one clock of all clients
- * @param answered likewise; without an answer it means nothing
+ * @param client the caller, for display only
+ * @param call the request
+ * @param answer the response; empty if unknown, in which case the call may take effect at any later time or never
+ * @param called the invocation time, on a clock shared by all clients
+ * @param answered the response time; meaningless without a response
  */
 public record Operation<C, A>(String client, C call, Optional<A> answer, long called, long answered) {
 

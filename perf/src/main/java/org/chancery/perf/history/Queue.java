@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** First in, first out: the object of Herlihy and Wing's examples. Calls are {@code enq x} and {@code deq}. */
+/** A FIFO queue, as in Herlihy and Wing's examples. Calls are {@code enq x} and {@code deq}. */
 public record Queue() implements Model<List<String>, String, String> {
 
     static final String DONE = "ok";
@@ -15,7 +15,7 @@ public record Queue() implements Model<List<String>, String, String> {
         return List.of();
     }
 
-    /** Taking waits until there is something. */
+    /** Applies a call. A dequeue blocks while the queue is empty. */
     @Override
     public Optional<List<String>> after(List<String> state, String call, Optional<String> answer) {
         if (call.startsWith(PUT)) {

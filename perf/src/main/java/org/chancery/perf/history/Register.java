@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A text that can be read, written, appended to, and replaced if it is a certain other one; at first there is none. */
+/** A string register with read, write, append and compare-and-set. It is initially unset. */
 public record Register() implements Model<String, Register.Call, String> {
 
-    /** What it says of itself as long as nothing was written. */
+    /** The value before the first write. */
     public static final String NOTHING = "nil";
 
-    /** What a write, or a replacement that took place, is answered with. */
+    /** The response to a write or a successful compare-and-set. */
     public static final String DONE = "ok";
 
-    /** The answer if it was not the text that was to be replaced. */
+    /** The response to a compare-and-set that found a different value. */
     public static final String OTHER = "other";
 
-    /** @param words what is written, or the text to be replaced and the new one */
+    /** @param words the value to write, or the expected and the new value */
     public record Call(Kind kind, List<String> words) {
 
-        /** As {@link #toString} writes it: {@code read}, {@code write 1}, {@code replace 1 2}. */
+        /** Parses the format of {@link #toString}: {@code read}, {@code write 1}, {@code replace 1 2}. */
         static Call of(String text) {
             List<String> words = List.of(text.split(" "));
             return new Call(Kind.valueOf(words.getFirst().toUpperCase(Locale.ROOT)), words.subList(1, words.size()));

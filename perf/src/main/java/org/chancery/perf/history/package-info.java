@@ -1,5 +1,5 @@
 /**
- * Histories of concurrent operations, and whether they are linearizable (Herlihy and Wing 1990): whether every operation
- * can have taken effect at one moment between its call and its answer.
+ * Checks histories of concurrent operations for linearizability (Herlihy and Wing 1990): each operation must appear to
+ * take effect at one instant between its call and its response.
  */
 package org.chancery.perf.history;

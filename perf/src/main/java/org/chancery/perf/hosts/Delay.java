@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A slow stretch between a host and the bridge. Kernels without netem have no delay of their own: the packets go through a
- * process (wirefilter), between two taps.
+ * A link with added latency between a host and the bridge. Kernels without netem cannot delay packets, so they pass
+ * through a process (wirefilter) between two tap devices.
  */
 final class Delay implements AutoCloseable {
 
@@ -20,7 +20,7 @@ final class Delay implements AutoCloseable {
     private final Process tap;
     private final Process filter;
 
-    /** @param within what makes a command run where the bridge is */
+    /** @param within the prefix that runs a command in the bridge's namespace */
     Delay(String namespace, List<String> within, int host, Path folder, double millis)
             throws IOException, InterruptedException {
         this.namespace = namespace;
@@ -47,7 +47,7 @@ final class Delay implements AutoCloseable {
         ip("link set h" + host + " master d" + host);
     }
 
-    /** Both end when their input does, so it stays open. */
+    /** Starts a process and keeps its stdin open, because both tools exit when it closes. */
     private static Process start(List<String> within, Path log, String... words) throws IOException {
         List<String> command = new ArrayList<>(within);
         command.addAll(List.of(words));

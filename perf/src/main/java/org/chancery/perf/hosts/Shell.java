@@ -3,12 +3,12 @@ package org.chancery.perf.hosts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Commands of the system that end soon. */
+/** Runs short-lived system commands. */
 final class Shell {
 
     private Shell() {}
 
-    /** @throws IOException if it fails, with what it said */
+    /** @throws IOException if the command fails; the message includes its output */
     static String run(String... words) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
         process.getOutputStream().close();
@@ -20,7 +20,7 @@ final class Shell {
         return said;
     }
 
-    /** The same of a command whose words hold no blanks. */
+    /** Runs a command whose arguments contain no spaces. */
     static String line(String command) throws IOException, InterruptedException {
         return run(command.split(" "));
     }

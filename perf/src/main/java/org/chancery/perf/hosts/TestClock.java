@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The clock of a process: the wall clock may be set, as an administrator or NTP sets it; what measures time runs on. */
+/** A per-process wall clock that can be set, as by an administrator or NTP. The monotonic clock is unaffected. */
 public final class TestClock {
 
-    /** Debian keeps it in a folder named after the processor. */
+    /** Debian installs the library in an architecture-specific directory. */
     private static final Optional<Path> LIBRARY = Stream.of("x86_64", "aarch64")
             .map(processor -> Path.of("/usr/lib/" + processor + "-linux-gnu/faketime/libfaketimeMT.so.1"))
             .filter(Files::exists)
@@ -20,7 +20,7 @@ public final class TestClock {
 
     private final Path file;
 
-    /** @param file that tells the process how far it is wrong */
+    /** @param file the file from which the process reads its offset */
     public TestClock(Path file) throws IOException {
         this.file = file;
         set(Duration.ZERO);
@@ -30,17 +30,17 @@ public final class TestClock {
         return LIBRARY.isPresent();
     }
 
-    /** What a process that goes by this clock has in its environment. */
+    /** Returns the environment variables that make a process use this clock. */
     public Map<String, String> environment() {
         return Map.of(
                 "LD_PRELOAD", LIBRARY.orElseThrow().toString(),
                 "FAKETIME_TIMESTAMP_FILE", file.toString(),
                 "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-                "FAKETIME_FORCE_MONOTONIC_FIX", "0", // with it no thread of a JVM ever waits: each wait ends at once
+                "FAKETIME_FORCE_MONOTONIC_FIX", "0", // if enabled, every timed wait in a JVM returns immediately
                 "FAKETIME_CACHE_DURATION", "1");
     }
 
-    /** Sets it wrong by so much; the process notices within a second. */
+    /** Sets the clock's offset, which takes effect within a second. */
     public void set(Duration ahead) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         Files.writeString(next, "%+d%n".formatted(ahead.toSeconds()));

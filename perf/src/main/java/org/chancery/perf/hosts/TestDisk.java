@@ -5,7 +5,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A disk in a file, which can be full or slow. */
+/** A file-backed disk that can be filled or throttled. */
 public final class TestDisk implements AutoCloseable {
 
     private static final Path GROUPS = Path.of("/sys/fs/cgroup/blkio");
@@ -15,7 +15,7 @@ public final class TestDisk implements AutoCloseable {
     private final Path ballast;
     private final Path slow;
 
-    /** @param megabytes its size; the file takes only what is written */
+    /** @param megabytes the disk size; the image file is sparse */
     public TestDisk(Path image, Path mounted, int megabytes) throws IOException, InterruptedException {
         this.mounted = mounted;
         this.ballast = mounted.resolve("ballast");
@@ -26,12 +26,12 @@ public final class TestDisk implements AutoCloseable {
         Shell.run("mount", "-o", "loop", image.toString(), mounted.toString());
     }
 
-    /** Whether it can be slow: that takes the blkio controller of the first generation of control groups. */
+    /** Returns whether throttling is available, which requires the cgroup v1 blkio controller. */
     public static boolean canBeSlow() {
         return Files.isWritable(GROUPS.resolve("cgroup.procs"));
     }
 
-    /** Leaves no room. */
+    /** Fills the disk completely. */
     public void fill() throws IOException, InterruptedException {
         long left = Files.getFileStore(mounted).getUsableSpace();
         Shell.run("fallocate", "-l", String.valueOf(left * 9 / 10), ballast.toString());
@@ -40,7 +40,7 @@ public final class TestDisk implements AutoCloseable {
                 rest.write(new byte[BLOCK]);
             }
         } catch (IOException full) {
-            // that was the purpose
+            // expected: the disk is now full
         }
     }
 
@@ -49,7 +49,7 @@ public final class TestDisk implements AutoCloseable {
         Files.deleteIfExists(mounted.resolve("ballast-2"));
     }
 
-    /** Lets a process write so many blocks a second to it, and no more. */
+    /** Limits a process's write operations per second on this disk. */
     public void slowDown(long pid, int writesPerSecond) throws IOException, InterruptedException {
         Files.createDirectories(slow);
         String device = Shell.run("mountpoint", "-d", mounted.toString());
@@ -62,7 +62,7 @@ public final class TestDisk implements AutoCloseable {
         Files.delete(slow);
     }
 
-    /** Whoever has files open here has ended. */
+    /** Unmounts the disk. All processes with open files on it must have exited. */
     @Override
     public void close() throws IOException, InterruptedException {
         Shell.run("umount", mounted.toString());

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Some hosts, each with a network, a disk and a clock that can fail by themselves. Hosts are counted from 0. */
+/** A set of hosts, each with a network, disk and clock that can fail independently. Hosts are numbered from 0. */
 public final class TestHosts implements AutoCloseable {
 
-    /** So much fits on one of their disks. */
+    /** The size of each disk. */
     private static final int MEGABYTES = 3_000;
 
-    /** What is run, and Debian's package that brings it. */
+    /** The required programs and their Debian packages. */
     private static final Map<String, String> PROGRAMS = Map.of(
             "ip", "iproute2",
             "nsenter", "util-linux",
@@ -31,7 +31,7 @@ public final class TestHosts implements AutoCloseable {
     private final Path folder;
     private final Thread atExit = new Thread(this::closeAtExit, "test-hosts-end");
 
-    /** @param folder where the disks lie and are mounted; its path is short */
+    /** @param folder the directory for disk images and mount points; its path must be short */
     public TestHosts(int count, Path folder) throws IOException, InterruptedException {
         this.folder = folder;
         network = new TestNetwork(count, folder);
@@ -47,7 +47,7 @@ public final class TestHosts implements AutoCloseable {
         }
     }
 
-    /** Why there can be none here, in words that say what to do; empty if there can. */
+    /** Describes what this machine lacks for virtual hosts; empty if nothing is missing. */
     public static Optional<String> lack() throws InterruptedException {
         List<String> packages = new ArrayList<>(PROGRAMS.entrySet().stream()
                 .filter(program -> !isInstalled(program.getKey()))
@@ -84,7 +84,7 @@ public final class TestHosts implements AutoCloseable {
         return disks.get(host);
     }
 
-    /** Where its disk is mounted. */
+    /** Returns the mount point of a host's disk. */
     public Path mounted(int host) {
         return folder.resolve("host-" + host);
     }
@@ -93,25 +93,25 @@ public final class TestHosts implements AutoCloseable {
         return clocks.get(host);
     }
 
-    /** A command that is yet to be started, on this host and by its clock. */
+    /** Returns a process builder that runs the command on this host, with its clock. */
     public ProcessBuilder process(int host, List<String> command) {
         ProcessBuilder process = network.process(host, command);
         process.environment().putAll(clock(host).environment());
         return process;
     }
 
-    /** Ends whatever runs on them, and leaves nothing but the disks' files. */
+    /** Kills all processes on the hosts and removes everything except the disk images. */
     @Override
     public void close() throws IOException, InterruptedException {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
-            return; // the hook does it
+            return; // the shutdown hook cleans up
         }
         end();
     }
 
-    /** Who breaks a run off is not left with its namespaces. */
+    /** Cleans up after an aborted run, so that no namespaces are left behind. */
     private void closeAtExit() {
         try {
             end();

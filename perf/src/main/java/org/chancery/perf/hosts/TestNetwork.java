@@ -10,27 +10,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A network of hosts, each in a namespace of its own, on a bridge in one more: nothing that they send leaves it. Hosts are
- * counted from 0.
+ * An isolated network with one namespace per host, joined by a bridge in a further namespace. Hosts are numbered from
+ * 0.
  */
 public final class TestNetwork implements AutoCloseable {
 
     private static final String NET = "10.77.0.";
     private static final long DYING_SECONDS = 10;
 
-    /** Names of this process's own, since several may test at a time; interfaces' names are short. */
+    /** Unique per process, since tests may run in parallel, and short, since interface names are limited. */
     private final String name = "cht" + ProcessHandle.current().pid();
 
     private final Path folder;
     private final List<String> made = new ArrayList<>();
     private final Map<Integer, Delay> delays = new ConcurrentHashMap<>();
 
-    /** Which packets of a host are lost. */
+    /** The directions in which a host's packets are dropped. */
     public enum Deaf {
         BOTH_WAYS("in", "out"),
-        /** It hears nobody, and everybody hears it. */
+        /** Only incoming packets are dropped. */
         HEARS_NOTHING("in"),
-        /** Nobody hears it, and it hears everybody. */
+        /** Only outgoing packets are dropped. */
         UNHEARD("out");
 
         private final List<String> chains;
@@ -40,7 +40,7 @@ public final class TestNetwork implements AutoCloseable {
         }
     }
 
-    /** @param folder for the sockets of switches that delay; its path is short */
+    /** @param folder the directory for the sockets of delay switches; its path must be short */
     public TestNetwork(int hosts, Path folder) throws IOException, InterruptedException {
         this.folder = folder;
         try {
@@ -71,14 +71,14 @@ public final class TestNetwork implements AutoCloseable {
         return NET + (host + 1);
     }
 
-    /** A command that is yet to be started on this host. */
+    /** Returns a process builder that runs the command on this host. */
     public ProcessBuilder process(int host, List<String> command) {
         List<String> words = new ArrayList<>(on(host));
         words.addAll(command);
         return new ProcessBuilder(words);
     }
 
-    /** What makes a command run on this host; it stands before the command. */
+    /** Returns the prefix that runs a command on this host. */
     public List<String> on(int host) {
         return within("" + host);
     }
@@ -87,12 +87,12 @@ public final class TestNetwork implements AutoCloseable {
         return List.of("nsenter", "--net=/run/netns/" + name + of);
     }
 
-    /** Cuts a host off from all others until {@link #heal}. */
+    /** Partitions a host from all others until {@link #heal}. */
     public void cut(int host, Deaf how) throws IOException, InterruptedException {
         lose(host, how, "");
     }
 
-    /** Loses some of its packets, both ways. */
+    /** Drops a percentage of a host's packets in both directions. */
     public void lose(int host, int percent) throws IOException, InterruptedException {
         lose(host, Deaf.BOTH_WAYS, "numgen random mod 100 < " + percent + " ");
     }
@@ -113,12 +113,12 @@ public final class TestNetwork implements AutoCloseable {
         Shell.run(command.toArray(String[]::new));
     }
 
-    /** Lets everything to and from this host take longer, each way. */
+    /** Adds this latency to a host's traffic in each direction. */
     public void delay(int host, double millis) throws IOException, InterruptedException {
         delays.put(host, new Delay(name + "s", within("s"), host, folder, millis));
     }
 
-    /** Ends whatever is wrong with a host's network. */
+    /** Removes all network faults from a host. */
     public void heal(int host) throws IOException, InterruptedException {
         nft(host, "flush ruleset");
         Delay delay = delays.remove(host);
@@ -127,7 +127,7 @@ public final class TestNetwork implements AutoCloseable {
         }
     }
 
-    /** Ends what runs on the hosts. */
+    /** Kills all processes on the hosts. */
     void endProcesses() throws IOException, InterruptedException {
         for (String namespace : made) {
             List<ProcessHandle> all = Shell.line("ip netns pids " + namespace)
@@ -136,7 +136,7 @@ public final class TestNetwork implements AutoCloseable {
                     .toList();
             all.forEach(ProcessHandle::destroyForcibly);
             CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-                    .completeOnTimeout(null, DYING_SECONDS, TimeUnit.SECONDS) // nobody may bury a database's server
+                    .completeOnTimeout(null, DYING_SECONDS, TimeUnit.SECONDS) // an orphaned database server may never be reaped
                     .join();
         }
     }

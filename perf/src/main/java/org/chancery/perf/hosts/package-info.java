@@ -1,5 +1,5 @@
 /**
- * Machines for tests, made of this one: each has a network, a disk and a clock of its own, which can be made to fail. It
- * takes Linux, root, and Debian's packages nftables, vde-switch, vde-wirefilter and faketime.
+ * Virtual hosts on this machine for fault tests, each with its own network, disk and clock. Requires Linux, root, and
+ * the Debian packages nftables, vde-switch, vde-wirefilter and faketime.
  */
 package org.chancery.perf.hosts;

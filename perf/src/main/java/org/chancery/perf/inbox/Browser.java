@@ -22,12 +22,12 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
- * What a browser sends to the console, as Gatling's steps; scripts and styles it has in its cache. Its page stays open
- * until it loads the next, so the node keeps that up to date; what would be pushed comes with the next answer.
+ * Gatling steps that imitate a browser with cached scripts and styles. A page stays open until the next is loaded, so
+ * the node keeps updating it. Pushed changes arrive with the next response.
  */
 final class Browser {
 
-    /** A session's attribute: how long the last load or act took, all its requests together, in milliseconds. */
+    /** The session attribute with the total milliseconds of all requests of the last page load or action. */
     static final String TOOK = "took";
 
     private static final String PAGE = "page";
@@ -36,7 +36,7 @@ final class Browser {
 
     private Browser() {}
 
-    /** A node checks few passwords at a time, and asks the others to try again. */
+    /** Logs in with retries, because a node limits concurrent password checks. */
     static ChainBuilder logIn(Function<Session, String> user) {
         return exec(session -> session.set("user", user.apply(session)).set(TOOK, 0))
                 .doWhile(session -> session.getString("landed").endsWith("/login?busy"))
@@ -57,7 +57,7 @@ final class Browser {
     }
 
     /**
-     * Loads an address of the inbox anew, which costs more than a click on a link to it.
+     * Loads an inbox URL from scratch, which costs more than following a link.
      *
      * @param check throws if the page is wrong
      */
@@ -89,12 +89,12 @@ final class Browser {
                         exec(session -> session.remove("ui")));
     }
 
-    /** On something that came with the last answer. */
+    /** Clicks an element from the last response. */
     static ChainBuilder click(String name, String id, BiConsumer<Shown, Session> check) {
         return act(name, session -> event(last(session).node("id", id), "click", ""), check);
     }
 
-    /** Sends the form that came with the last answer, as it stands. */
+    /** Submits the form from the last response, unchanged. */
     static ChainBuilder submit(String name, BiConsumer<Shown, Session> check) {
         String detail = """
                 "event.detail.data":"{}","event.detail.problems":"[]","event.detail.attempt":"%s"\
@@ -106,7 +106,7 @@ final class Browser {
                 check);
     }
 
-    /** Again after a second where the console asks for that; the time is that of all attempts and waits. */
+    /** Sends an event, retrying after a second if the console asks for it. The time includes all attempts and waits. */
     private static ChainBuilder act(String name, Function<Session, String> event, BiConsumer<Shown, Session> check) {
         BiPredicate<Shown, Session> again = (page, session) -> page.asksAgain() && session.getInt("attempt") < ATTEMPTS;
         ChainBuilder attempt = exec(
@@ -149,7 +149,7 @@ final class Browser {
                                 members.apply(session))));
     }
 
-    /** A clerk who got a wrong answer goes home, and the run has failed. */
+    /** Times a request. A wrong response stops the virtual user and fails the run. */
     private static ChainBuilder timed(HttpRequestActionBuilder request) {
         return exec(request.check(responseTimeInMillis().saveAs("millis")))
                 .exitHereIfFailed()

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
-/** The accounts of the twenty clerks, as an operator writes them. They hold in a demonstration only. */
+/** Writes the twenty clerks' accounts, as an operator would. They are valid only in demo mode. */
 final class ClerkAccounts {
 
     static final String PASSWORD = "chancery-bench";

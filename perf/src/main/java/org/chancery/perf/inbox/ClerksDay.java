@@ -29,9 +29,9 @@ import java.util.function.IntConsumer;
 import org.chancery.perf.Latencies;
 
 /**
- * Gatling's simulation. One clerk is the first after the start. Then twenty work, with two seconds between clicks: each
- * loads one of the lists, loads what is to do, takes the next task and completes it, and so on. At last the count must be
- * less by just what they completed. It is told the rest by system properties, and begins when its input ends.
+ * The Gatling simulation. One clerk runs first, right after startup. Then twenty clerks, with two seconds between
+ * clicks, repeatedly load a list, load the to-do list, and claim and complete the next task. At the end, the count must
+ * have dropped by exactly the completions. It is configured by system properties and starts when stdin closes.
  */
 public final class ClerksDay extends Simulation {
 
@@ -43,10 +43,10 @@ public final class ClerksDay extends Simulation {
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int AIM_MILLIS = 1_000;
 
-    /** Nobody gets so far down the list as to complete a case that is searched for. */
+    /** Searches use cases so far down the list that no clerk completes them during the run. */
     private static final int LEAST_HOURS_LEFT = 200;
 
-    /** In which the JVM still compiles, and the node reads back what it keeps for its self-check. */
+    /** The period in which the JVM is still compiling and the node is loading its integrity scan data. */
     private static final Duration YOUNG = Duration.ofMinutes(1);
 
     private record Times(Latencies all, Latencies later) {}

@@ -19,7 +19,9 @@ import org.chancery.ledger.Quorum;
 import org.chancery.ledger.QuorumConfig;
 import org.chancery.perf.gate.Variant;
 
-/** A data folder that the application opens under {@link #ORIGIN}, with so many open and closed tasks. */
+/**
+ * A data directory with the given numbers of open and closed tasks, which the application opens with {@link #ORIGIN}.
+ */
 record FilledFolder(Path data, int open, int closed) {
 
     static final String ORIGIN = "bench.chancery/inbox";
@@ -27,9 +29,9 @@ record FilledFolder(Path data, int open, int closed) {
     private static final Duration COMPARING = Duration.ofHours(1);
 
     /**
-     * Writes what no earlier run has.
+     * Writes the data that earlier runs have not.
      *
-     * @throws IOException if it holds something else, or its database is not what its ledger says
+     * @throws IOException if the directory holds different data, or its database does not match its ledger
      */
     void fill() throws IOException {
         Path begunWith = data.resolve("sizes");
@@ -49,7 +51,7 @@ record FilledFolder(Path data, int open, int closed) {
         try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine(ORIGIN, data));
                 Engine engine = EngineNode.start(config(), quorum.ledger(), quorum.personKeys())) {
             Filling filling = new Filling(engine, quorum.personKeys(), Clock.systemUTC());
-            // Not in the common pool: Ratis needs that, and on two cores it has one thread.
+            // Avoids the common pool, which Ratis needs and which has only one thread on two cores.
             CompletableFuture<Void> beside = CompletableFuture.runAsync(
                     () -> filling.closed(closed), Thread.ofPlatform().daemon()::start);
             filling.open(open);

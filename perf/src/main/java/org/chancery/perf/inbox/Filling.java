@@ -21,9 +21,9 @@ import org.chancery.perf.inbox.Template.Row;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * Writes cases in bulk, through the gate: their rows are in the ledger, hundreds of cases to a record, but no transitions
- * are, no clocks or notices, and no history of their steps and variables. Open ones can be claimed and completed; closed
- * ones are of P01.
+ * Writes cases in bulk through the commit gate, hundreds per record. Their rows are in the ledger, but they have no
+ * transitions, legal clocks, notifications, or activity and variable history. Open cases can be claimed and completed;
+ * closed ones are business registrations.
  */
 final class Filling {
 
@@ -66,7 +66,10 @@ final class Filling {
                 }));
     }
 
-    /** A tenth is overdue and a tenth at risk; one in sixteen is held, which at 100,000 is some 300 for each clerk. */
+    /**
+     * Writes open tasks. A tenth are overdue, a tenth at risk, and one in sixteen is assigned: about 300 per clerk at
+     * 100,000.
+     */
     void open(int tasks) {
         Map<String, Object> form = new HashMap<>(Permits.values(0));
         form.put("citizen", Permits.citizen(0));
@@ -112,7 +115,7 @@ final class Filling {
         return row;
     }
 
-    /** Passes over those that are there: an earlier run, or a try whose answer was lost, has written them. */
+    /** Writes in batches, skipping those already written by an earlier run or by an attempt with an unknown outcome. */
     private void inBatches(Template template, int cases, Consumer<List<Long>> write) {
         for (long from = 1; from <= cases; from += AT_ONCE) {
             List<Long> batch = LongStream.rangeClosed(from, Math.min(cases, from + AT_ONCE - 1))

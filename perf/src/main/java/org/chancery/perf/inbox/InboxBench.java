@@ -14,23 +14,23 @@ import org.chancery.perf.cluster.WholeNode;
 import org.chancery.perf.faults.Victims;
 
 /**
- * {@code ./chancery bench inbox [OPEN [CLOSED [SECONDS [DIR]]]]}: the whole application on H2, with its three voters and
- * two witnesses, and beside it Gatling with twenty clerks of one department ({@link ClerksDay}).
+ * {@code ./chancery bench inbox [OPEN [CLOSED [SECONDS [DIR]]]]}: runs the whole application on H2, with three voters
+ * and two witnesses, while Gatling simulates twenty clerks of one department ({@link ClerksDay}).
  *
- * <p>Filling takes longest: a run in the folder of an earlier one goes on with its tasks.
+ * <p>Loading the data takes longest, so a run reuses the tasks already in its directory.
  *
- * @param jar of the application
- * @param settings of its JVM
+ * @param jar the application jar
+ * @param settings the application's JVM options
  */
 public record InboxBench(Path jar, List<String> settings, Path folder) {
 
     private static final String USAGE = "inbox [OPEN [CLOSED [SECONDS [DIR]]]]";
     private static final int NUMBERS = 3;
 
-    /** Fewer would be worked off. */
+    /** With fewer open tasks, the clerks would run out of work. */
     private static final int OPEN_PER_SECOND = 10;
 
-    /** Ends the process with status 2 if the arguments will not do. */
+    /** Runs the benchmark. Exits with status 2 if the arguments are invalid. */
     public static void run(String[] arguments) throws Exception {
         boolean kept = arguments.length == NUMBERS + 1;
         String[] numbers =
@@ -52,7 +52,7 @@ public record InboxBench(Path jar, List<String> settings, Path folder) {
         }
     }
 
-    /** @throws IOException if a clerk got a wrong answer, or none; with what Gatling says of it */
+    /** @throws IOException if a clerk got a wrong response or none; the message includes Gatling's output */
     void measure(int open, int closed, int seconds, Consumer<String> out) throws IOException, InterruptedException {
         Path data = folder.resolve("data");
         new FilledFolder(data, open, closed).fill();
@@ -93,7 +93,7 @@ public record InboxBench(Path jar, List<String> settings, Path folder) {
         }
     }
 
-    /** It shares the machine with the node, so it is given little; and it calls nobody else. */
+    /** Builds the Gatling command, with analytics off and few resources, since it shares the machine with the node. */
     private List<String> gatling(RunningConsole console, int open, int seconds, Path report) {
         return List.of(
                 RunningConsole.tool("java"),

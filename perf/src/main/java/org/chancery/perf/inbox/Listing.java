@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.function.LongFunction;
 
 /**
- * A kind of list that clerks ask for, and what its first page must show.
+ * A list that clerks request, and what its first page must show.
  *
- * @param query of its address, for the serial number of an open case
- * @param link id of the one that bears its count
+ * @param query builds the URL query from the serial number of an open case
+ * @param link the id of the link that shows the list's count
  */
 record Listing(String name, LongFunction<String> query, String link, Holds holds) {
 
-    /** Of all that match. */
+    /** The expected content of the results. */
     enum Holds {
-        /** In a folder that is kept for days, nothing is at risk any more. */
+        /** May be empty: in a directory reused for days, no task is at risk any more. */
         ANY,
         SOME,
         /** The case with that serial number. */
         THE_CASE,
-        /** Below the tasks, a case of P01. */
+        /** An ended business registration case, listed below the tasks. */
         AN_ENDED_CASE
     }
 
@@ -28,7 +28,7 @@ record Listing(String name, LongFunction<String> query, String link, Holds holds
     static final Listing ALL = new Listing("my groups", any -> "show=groups", "list-GROUPS", Holds.SOME);
     static final Listing PERSON = search("person", Permits::citizen, Holds.THE_CASE);
 
-    /** Besides {@link #TO_DO}, from which they work. */
+    /** The lists other than {@link #TO_DO}, from which clerks take their tasks. */
     static final List<Listing> OTHERS = List.of(
             ALL,
             new Listing(
@@ -58,7 +58,7 @@ record Listing(String name, LongFunction<String> query, String link, Holds holds
     }
 
     /**
-     * @return its count
+     * @return the list's count
      * @throws IllegalStateException if the page lacks rows or counts
      */
     int check(Shown page, long serial) {
@@ -66,7 +66,7 @@ record Listing(String name, LongFunction<String> query, String link, Holds holds
         page.all("id", "place-").forEach(page::count);
         int count = page.count(page.node("id", link));
         List<String> rows = page.rows();
-        // Each colleague may have taken a task between the reading of the rows and that of the counts.
+        // Each other clerk may have claimed a task between the row query and the count query.
         if (rows.size() < Math.min(PAGE, count) || rows.size() > Math.min(PAGE, count + Permits.CLERKS)) {
             throw new IllegalStateException(name + ": " + rows.size() + " rows of " + count);
         }

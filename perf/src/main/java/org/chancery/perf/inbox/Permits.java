@@ -7,13 +7,13 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.ServiceBundle;
 
-/** A service with one task, all of one department: 100,000 open cases of P01 would be 15 million rows. */
+/** A service with a single task for one department. 100,000 open business registrations would need 15 million rows. */
 final class Permits {
 
     static final int DISTRICTS = 12;
     static final int CLERKS = 20;
 
-    /** Serial number of the case of P01 that all ended ones are copies of, and its company. */
+    /** The serial number and company of the business registration from which all ended cases are copied. */
     static final long ENDED = 0;
 
     static final String ENDED_COMPANY = "乌鲁木齐云杉" + ENDED + "软件有限公司";
@@ -55,7 +55,7 @@ final class Permits {
                 Map.of());
     }
 
-    /** The public values of the case with this serial number. */
+    /** Returns the public values of the case with this serial number. */
     static Map<String, String> values(long serial) {
         return Map.of(
                 "company", "乌鲁木齐云杉" + serial * 7919 % 1_000_003 + "软件有限公司",
@@ -64,12 +64,12 @@ final class Permits {
                 "capital", serial * 104_729 % 9_000_000 + ".00");
     }
 
-    /** User name and person id alike; counted from 0. */
+    /** Returns a clerk's user name, which is also the person id. Clerks are numbered from 0. */
     static String clerk(int at) {
         return "clerk-" + at;
     }
 
-    /** Until it is due, from the filling on. */
+    /** Returns the hours from data loading until the case is due. */
     static long hoursLeft(long serial) {
         return serial * 37 % 241 - 24;
     }

@@ -18,12 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.perf.faults.VictimCluster;
 
-/** The application on a data folder, in a process of its own. What it says stands in a file beside the folder. */
+/** Runs the application in a separate process. Its output goes to a file next to the data directory. */
 final class RunningConsole implements AutoCloseable {
 
     static final int HEAP_MEGABYTES = 2_048;
 
-    /** A new version of the schema makes its indexes first. */
+    /** Long, because a new schema version builds its indexes first. */
     private static final Duration PATIENCE = Duration.ofMinutes(20);
 
     private static final Pattern USED = Pattern.compile("used (\\d+)K");
@@ -33,7 +33,7 @@ final class RunningConsole implements AutoCloseable {
     private final Path output;
     private final Process process;
 
-    /** @param settings of its JVM */
+    /** @param settings the JVM options */
     RunningConsole(Path jar, Path data, List<String> settings) throws IOException {
         output = data.resolveSibling("application.output");
         List<String> command = new ArrayList<>(List.of(tool("java"), "--enable-native-access=ALL-UNNAMED"));
@@ -60,7 +60,7 @@ final class RunningConsole implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
-    /** Until it tells a proxy to send people. */
+    /** Waits until the readiness probe succeeds. */
     void awaitReady() throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         try (HttpClient http = HttpClient.newHttpClient()) {
@@ -85,7 +85,7 @@ final class RunningConsole implements AutoCloseable {
         }
     }
 
-    /** What is left of its heap after a full collection. */
+    /** Returns the heap in use after a full collection. */
     long heapMegabytes() throws IOException {
         ask("GC.run");
         return USED.matcher(ask("GC.heap_info").split("Metaspace")[0])
@@ -95,7 +95,7 @@ final class RunningConsole implements AutoCloseable {
                 >> 10;
     }
 
-    /** The most that the process ever had; only Linux tells. */
+    /** Returns the peak resident set size; available only on Linux. */
     Optional<Long> residentMegabytes() throws IOException {
         Path status = Path.of("/proc", String.valueOf(process.pid()), "status");
         Matcher most = RESIDENT.matcher(Files.exists(status) ? Files.readString(status) : "");
@@ -113,7 +113,7 @@ final class RunningConsole implements AutoCloseable {
         return new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** In peace, so that the next run finds its database whole. */
+    /** Shuts down cleanly, so that the next run finds an intact database. */
     @Override
     public void close() {
         process.destroy();

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an answer of the console has a browser draw: Vaadin's changes to the nodes of a page (UIDL). */
+/** A parsed console response: Vaadin's changes to the nodes of a page (UIDL). */
 final class Shown {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -22,7 +22,7 @@ final class Shown {
     private final Map<Integer, List<Integer>> children = new HashMap<>();
     private final JsonNode answer;
 
-    /** @throws IllegalStateException if it is no such answer */
+    /** @throws IllegalStateException if the body is not a UIDL response */
     Shown(String body) {
         try {
             JsonNode read = JSON.readTree(body.substring(body.startsWith("for(;;);") ? "for(;;);".length() : 0));
@@ -40,12 +40,12 @@ final class Shown {
         }
     }
 
-    /** Which the next request has to repeat. */
+    /** Returns a counter that the next request must echo. */
     int number(String name) {
         return answer.path(name).asInt();
     }
 
-    /** The nodes whose tag, attribute or property of this name begins so. */
+    /** Finds the nodes whose tag, attribute or property of this name starts with the prefix. */
     List<Integer> all(String name, String beginning) {
         return values.keySet().stream()
                 .filter(node -> values.get(node).getOrDefault(name, "").startsWith(beginning))
@@ -61,7 +61,7 @@ final class Shown {
                         "the page has nothing with the " + name + " " + value + "; its alerts: " + alerts()));
     }
 
-    /** With that of all nodes below it. */
+    /** Returns the text of a node and its descendants. */
     private String text(int node) {
         Optional<String> own = Optional.ofNullable(values.get(node)).map(all -> all.get("text"));
         return Stream.concat(
@@ -70,18 +70,20 @@ final class Shown {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Whether it says that the ledger could not record the act, as during an election, and that it is to be repeated. */
+    /**
+     * Returns whether the page asks for a retry because the ledger could not record the action, as during an election.
+     */
     boolean asksAgain() {
         return values.values().stream()
                 .anyMatch(node -> AGAIN.matcher(node.getOrDefault("text", "")).find());
     }
 
-    /** What it says has gone wrong. */
+    /** Returns the page's error messages. */
     private List<String> alerts() {
         return all("role", "alert").stream().map(this::text).toList();
     }
 
-    /** The number on the link to a list. */
+    /** Returns the count shown on a list's link. */
     int count(int link) {
         String digits = text(children.get(link).getLast()).replaceAll("\\D", "");
         if (digits.isEmpty()) {
@@ -90,7 +92,7 @@ final class Shown {
         return Integer.parseInt(digits);
     }
 
-    /** The text of each row. */
+    /** Returns the text of each row. */
     List<String> rows() {
         return all("id", "task-").stream().map(this::text).toList();
     }

@@ -19,10 +19,10 @@ import org.chancery.engine.casefile.CaseFile;
 import org.chancery.engine.casefile.CaseTable;
 import org.chancery.engine.casefile.Sql;
 
-/** Rows of a case that the engine made, from which others are made under new ids. */
+/** The rows of a case created by the engine, used as a template for copies with new ids. */
 final class Template {
 
-    /** What ties each table's rows to their case; a row stands after those that it refers to. */
+    /** The condition that selects a case's rows in each table, in foreign key order. */
     private static final List<Map.Entry<String, String>> TABLES = List.of(
             Map.entry("CH_CASE", "ROOT_ID_ = ?"),
             Map.entry("CH_TERM", "ROOT_ID_ = ?"),
@@ -38,13 +38,16 @@ final class Template {
 
     private static final String SERIAL = "¤";
 
-    /** @param cells by column, without those that are empty */
+    /** @param cells by column, without null values */
     record Row(String table, Map<String, Object> cells) {}
 
     private final CaseFile file;
     private final List<Row> rows = new ArrayList<>();
 
-    /** Of each text that names the case, its applicant or one of its rows: the pieces between which a serial goes. */
+    /**
+     * For each string that names the case, its applicant or a row: the parts between which the serial number is
+     * inserted.
+     */
     private final Map<String, String[]> pieces = new HashMap<>();
 
     Template(Connection connection, String number) {
@@ -100,7 +103,9 @@ final class Template {
         return Long.toString(10_000_000 + serial).substring(1);
     }
 
-    /** The rows of another case, filed so many seconds later, to be changed at will. Ids grow, as the engine's do. */
+    /**
+     * Returns mutable rows for a copy that was submitted {@code serial} seconds later. Ids increase, like the engine's.
+     */
     List<Row> copy(long serial) {
         String digits = digits(serial);
         long later = TimeUnit.SECONDS.toMillis(serial);
@@ -118,7 +123,7 @@ final class Template {
         return copies;
     }
 
-    /** In their order. */
+    /** Inserts the rows in order. */
     static void insert(Connection connection, List<Row> rows) {
         Map<Shape, PreparedStatement> inserts = new HashMap<>();
         try {

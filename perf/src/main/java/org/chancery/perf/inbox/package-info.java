@@ -1,2 +1,2 @@
-/** How long clerks wait for their lists among very many tasks. */
+/** Measures inbox latency with very many tasks. */
 package org.chancery.perf.inbox;

@@ -14,12 +14,12 @@ import org.chancery.ledger.QuorumConfig;
 import org.chancery.perf.Spread;
 
 /**
- * Appends to our three voters beside puts to three members of etcd: same disk, same size, fsync on, blocks in turn.
- * What differs is said, whomever it favours.
+ * Compares appends to three voters with puts to three etcd members: same disk, same size, fsync on, alternating blocks.
+ * The output lists all differences in setup, whichever side they favour.
  */
 final class AppendRace {
 
-    /** Connections of etcd's client; the best of these counts. */
+    /** The connection counts tried for the etcd client; the best result is used. */
     private static final List<Integer> CONNECTIONS = List.of(1, 8);
 
     private static final String OURS = "chancery, three voters";
@@ -111,7 +111,7 @@ final class AppendRace {
         }
     }
 
-    /** Our rate at the most outstanding ÷ the best rate that etcd reached anywhere: rounds of the same number. */
+    /** Reports our rate at the highest concurrency divided by etcd's best rate at any concurrency, paired by round. */
     private void best(Map<Integer, Map<String, List<Double>>> rates) {
         int most = options.outstanding().getLast();
         List<Double> best = rates.values().stream()

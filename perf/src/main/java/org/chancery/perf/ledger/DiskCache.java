@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the system keeps of the disk in memory. */
+/** The operating system's page cache. */
 final class DiskCache {
 
     private static final Path DROP = Path.of("/proc/sys/vm/drop_caches");
@@ -14,9 +14,9 @@ final class DiskCache {
     private DiskCache() {}
 
     /**
-     * Empties it, as after a start of the machine; harms nobody, but slows down who reads files meanwhile.
+     * Drops the cache, as after a reboot. This is safe, but slows down other processes that read files.
      *
-     * @return whether that was possible: on Linux, for root
+     * @return whether it succeeded, which requires root on Linux
      */
     static boolean drop() {
         if (!Files.isWritable(DROP)) {

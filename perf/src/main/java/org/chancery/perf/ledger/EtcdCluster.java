@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Three members of etcd on this machine, with their usual settings and fsync, data on the disk that the group uses. */
+/** Three local etcd members with default settings and fsync, on the same disk as our Raft group. */
 final class EtcdCluster implements AutoCloseable {
 
     private static final int MEMBERS = 3;
     private static final long READY_SECONDS = 60;
     private static final long STOP_SECONDS = 20;
 
-    /** One address for clients and one for peers. */
+    /** One port for clients and one for peers. */
     private record Ports(int client, int peer) {}
 
     private final List<Process> processes = new ArrayList<>();
@@ -35,7 +35,7 @@ final class EtcdCluster implements AutoCloseable {
         this.ports = ports;
     }
 
-    /** The program that was named, or the one on the search path. */
+    /** Returns the configured executable, or the one on the search path. */
     static Optional<Path> program(Optional<Path> named) {
         return named.or(() -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                         .map(folder -> Path.of(folder, "etcd"))
@@ -44,7 +44,7 @@ final class EtcdCluster implements AutoCloseable {
                 .filter(Files::isExecutable);
     }
 
-    /** @throws IOException if it does not start; says why */
+    /** @throws IOException if etcd does not start; the message includes its output */
     static EtcdCluster start(Path program, Path folder) throws IOException, InterruptedException {
         List<Ports> ports = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {
@@ -103,7 +103,7 @@ final class EtcdCluster implements AutoCloseable {
         }
     }
 
-    /** Port of the member that leads. */
+    /** Returns the leader's client port. */
     OptionalInt leader() {
         return ports.stream()
                 .mapToInt(Ports::client)

@@ -24,8 +24,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.chancery.perf.Latencies;
 
 /**
- * etcd, asked at its leader over gRPC without TLS, asynchronously over a few connections: its own way to be asked, and
- * the cheapest. Messages are those of etcd's {@code rpc.proto}, of which a put needs two fields.
+ * Sends asynchronous puts to the etcd leader over a few gRPC connections without TLS, its native and cheapest
+ * interface. Messages follow etcd's {@code rpc.proto}; a put needs two fields.
  */
 final class EtcdTarget implements Target, AutoCloseable {
 
@@ -40,8 +40,8 @@ final class EtcdTarget implements Target, AutoCloseable {
     private final AtomicInteger next = new AtomicInteger();
 
     /**
-     * @param port of the leader on the loopback interface
-     * @param bytes of a value
+     * @param port the leader's loopback port
+     * @param bytes the size of a value
      */
     EtcdTarget(int port, int connections, int bytes) {
         if (bytes > MAX_VALUE) {
@@ -56,7 +56,7 @@ final class EtcdTarget implements Target, AutoCloseable {
         return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
     }
 
-    /** Whether the member at this port leads. */
+    /** Returns whether the member on this port is the leader. */
     static boolean leads(int port) {
         ManagedChannel channel = channel(port);
         try {
@@ -132,7 +132,7 @@ final class EtcdTarget implements Target, AutoCloseable {
         });
     }
 
-    /** {@code message PutRequest { bytes key = 1; bytes value = 2; }}: a new key each time, as a log has. */
+    /** Encodes {@code message PutRequest { bytes key = 1; bytes value = 2; }} with a new key each time, as in a log. */
     private byte[] request() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         byte[] key = ByteBuffer.allocate(KEY_BYTES)

@@ -11,16 +11,16 @@ import org.chancery.ledger.Entry;
 import org.chancery.ledger.Ledger;
 import org.chancery.perf.Latencies;
 
-/** Our group of three voters, asked by as many threads as there are appends outstanding, as the engine asks it. */
+/** Appends to our three-voter group with one thread per outstanding append, as the engine does. */
 final class GroupTarget implements Target {
 
-    /** Of a record of the engine, about this share is its sealed private part. */
+    /** About one sixth of an engine record is its encrypted private part. */
     private static final int PRIVATE_SHARE = 6;
 
     private final Ledger ledger;
     private final int bytes;
 
-    /** @param bytes of an entry, its public and its private part together */
+    /** @param bytes the size of an entry, including its public and private parts */
     GroupTarget(Ledger ledger, int bytes) {
         this.ledger = ledger;
         this.bytes = bytes;
@@ -60,7 +60,7 @@ final class GroupTarget implements Target {
         }
     }
 
-    /** A line of JSON of random letters, and random bytes that nobody can compress. */
+    /** Creates an entry with a JSON line of random letters and incompressible random bytes. */
     static Entry entry(int bytes) {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         UUID id = new UUID(random.nextLong(), random.nextLong());

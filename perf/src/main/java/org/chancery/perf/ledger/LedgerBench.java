@@ -9,7 +9,7 @@ import org.chancery.perf.Machine;
 import org.chancery.perf.gate.JudgeCost;
 import org.chancery.perf.gate.WitnessCost;
 
-/** {@code ./chancery bench ledger}: see {@link LedgerOptions} for what may be told to it. */
+/** {@code ./chancery bench ledger}: see {@link LedgerOptions} for the arguments. */
 public final class LedgerBench {
 
     private LedgerBench() {}

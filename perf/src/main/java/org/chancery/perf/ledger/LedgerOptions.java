@@ -7,16 +7,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What is measured, how often and how large.
+ * The options of the ledger benchmark.
  *
- * @param parts in this order
- * @param outstanding how many appends are kept outstanding, one after the other
- * @param seconds of a block of measurement
- * @param rounds of interleaved blocks, after one for warming up
- * @param bytes of an entry, and of etcd's value
- * @param leaves sizes of the log at which it is opened and proofs are made, growing; judges judge at the first
- * @param folder where temporary data goes
- * @param etcd the program, if it is not on the search path
+ * @param parts the measurements to run, in order
+ * @param outstanding the numbers of concurrent appends to test
+ * @param seconds the length of a measurement block
+ * @param rounds the rounds of interleaved blocks, after one warm-up round
+ * @param bytes the size of an entry and of an etcd value
+ * @param leaves the ascending log sizes for measuring opening and proofs; conformance checking uses the first
+ * @param folder the directory for temporary data
+ * @param etcd the etcd executable, if it is not on the search path
  */
 record LedgerOptions(
         List<Part> parts,
@@ -39,7 +39,7 @@ record LedgerOptions(
               folder=DIR                            for temporary data (the system's usual one)
               etcd=FILE                             etcd's program (or environment variable CHANCERY_ETCD, or on the PATH)""";
 
-    /** What can be measured. */
+    /** The available measurements. */
     enum Part {
         APPENDS,
         SIDE,
@@ -61,7 +61,7 @@ record LedgerOptions(
                 Optional.ofNullable(System.getenv("CHANCERY_ETCD")).map(Path::of));
     }
 
-    /** @throws IllegalArgumentException if an argument is not understood; says which */
+    /** @throws IllegalArgumentException if an argument is invalid; the message names it */
     static LedgerOptions parse(String[] arguments) {
         LedgerOptions options = usual();
         for (String argument : arguments) {

@@ -17,7 +17,7 @@ import org.chancery.ledger.SideLedgers;
 import org.chancery.perf.Latencies;
 import org.chancery.perf.Spread;
 
-/** How many readings a side ledger takes, and how long somebody who writes to the main one waits meanwhile. */
+/** Measures a side ledger's throughput for readings, and its effect on the main ledger's append latency. */
 final class SideRate {
 
     private static final String NAME = "readings";
@@ -46,7 +46,7 @@ final class SideRate {
             double[] rates = new double[options.rounds()];
             double[] alone = new double[options.rounds()];
             double[] beside = new double[options.rounds()];
-            for (int round = -1; round < options.rounds(); round++) { // the first one warms up
+            for (int round = -1; round < options.rounds(); round++) { // the first round is a warm-up
                 double quiet = waits(main).percentile(0.5);
                 Latencies[] waits = new Latencies[1];
                 Thread writer = Thread.ofPlatform().start(() -> waits[0] = waits(main));
@@ -84,7 +84,7 @@ final class SideRate {
         return appended * 1e9 / (System.nanoTime() - begin);
     }
 
-    /** One append after the other, as one person makes them. */
+    /** Times sequential appends, as from a single user. */
     private Latencies waits(Ledger main) {
         long term = main.writableTerm().orElseThrow();
         Latencies latencies = new Latencies();

@@ -17,7 +17,7 @@ import org.chancery.ledger.verify.Rfc6962;
 import org.chancery.perf.Latencies;
 import org.chancery.perf.Spread;
 
-/** A store filled leaf by leaf as a voter fills it: what proofs cost there, and how long it takes to open. */
+/** Fills a store leaf by leaf, as a voter does, and measures proof generation and opening time. */
 final class StoreSizes {
 
     private static final int PUBLIC_BYTES = 120;
@@ -26,7 +26,7 @@ final class StoreSizes {
     private static final int OPENINGS = 5;
     private static final long PROGRESS = 1_000_000;
 
-    /** Of a leaf with its share of tiles, bundles, ids and blocks of the file system. */
+    /** Bytes per leaf, including its share of tiles, bundles, ids and file system blocks. */
     private static final long DISK_PER_LEAF = 320;
 
     private final LedgerOptions options;
@@ -50,7 +50,7 @@ final class StoreSizes {
         try {
             for (long leaves : options.leaves()) {
                 fill(leaves);
-                proofs(leaves); // before the system's caches are emptied: else larger stores would read from the disk
+                proofs(leaves); // before the page cache is dropped, or larger stores would read from disk
                 open(leaves);
             }
         } finally {

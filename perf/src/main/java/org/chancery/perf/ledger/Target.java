@@ -3,14 +3,14 @@ package org.chancery.perf.ledger;
 import java.util.Locale;
 import org.chancery.perf.Latencies;
 
-/** A replicated store of three members that puts values durably. */
+/** A replicated store with three members and durable writes. */
 interface Target {
 
     /**
-     * Keeps so many puts outstanding for a while.
+     * Keeps this many writes outstanding for the given time.
      *
-     * @return what was acknowledged in that time
-     * @throws IllegalStateException if a put is refused
+     * @return the statistics of the acknowledged writes
+     * @throws IllegalStateException if a write is rejected
      */
     Block run(int outstanding, long nanos) throws InterruptedException;
 

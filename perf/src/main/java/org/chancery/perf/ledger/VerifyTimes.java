@@ -23,7 +23,7 @@ import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.perf.Latencies;
 import org.chancery.perf.Spread;
 
-/** How long it takes to check one receipt that two witnesses cosigned: the check itself, and the whole command. */
+/** Times the verification of a receipt cosigned by two witnesses, both in-process and as a complete command. */
 final class VerifyTimes {
 
     private static final int CHECKS = 5_000;
@@ -101,7 +101,7 @@ final class VerifyTimes {
         }
     }
 
-    /** Beside the jar of this class: {@code perf/target/perf.jar}. */
+    /** Finds the launcher script relative to this class's jar, {@code perf/target/perf.jar}. */
     private static Optional<Path> script() {
         Path jar = Path.of(VerifyTimes.class
                 .getProtectionDomain()

@@ -1,5 +1,5 @@
 /**
- * What the ledger costs: appends beside etcd's puts, proofs, starts, receipts, witnesses. The one place outside the
- * ledger that uses Ratis: its gRPC is the client that asks etcd, so that both are asked through the same library.
+ * Ledger benchmarks: appends compared with etcd, proofs, startup, receipts and witnesses. The only code outside the
+ * ledger that uses Ratis: its gRPC is the etcd client, so both systems use the same library.
  */
 package org.chancery.perf.ledger;

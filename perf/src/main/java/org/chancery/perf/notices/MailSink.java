@@ -12,17 +12,17 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.function.Consumer;
 
-/** Just enough of an SMTP server (RFC 5321) to take our mail, as slowly as one that scans it and writes it down. */
+/** A minimal SMTP server (RFC 5321) with a delay that imitates scanning and storing each message. */
 final class MailSink implements AutoCloseable {
 
-    /** @param nanos {@link System#nanoTime} at which it was accepted */
+    /** @param nanos the {@link System#nanoTime} at which the message was accepted */
     record Mail(String head, String text, long nanos) {}
 
     private final ServerSocket server = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
     private final Duration delay;
     private final Consumer<Mail> taker;
 
-    /** @param taker is called by many threads */
+    /** @param taker called concurrently from many threads */
     MailSink(Duration delay, Consumer<Mail> taker) throws IOException {
         this.delay = delay;
         this.taker = taker;
@@ -40,7 +40,7 @@ final class MailSink implements AutoCloseable {
                 Thread.startVirtualThread(() -> converse(client));
             }
         } catch (IOException closed) {
-            // the bench is over
+            // the benchmark has finished
         }
     }
 
@@ -58,7 +58,7 @@ final class MailSink implements AutoCloseable {
                 out.print("250 ok\r\n");
             }
         } catch (IOException | InterruptedException gone) {
-            // what was not taken is missed by the count
+            // a lost message shows up as missing in the results
         }
     }
 

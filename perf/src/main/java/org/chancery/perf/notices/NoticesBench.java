@@ -31,9 +31,9 @@ import org.chancery.perf.WholeApplication;
 import org.chancery.perf.gate.P01Load;
 
 /**
- * {@code ./chancery bench notices [BURST [MILLIS]]}: the whole application in this process, and a mail server that takes
- * so long over each message. Applications for P01 are filed, first one at a time and then as fast as the node takes them.
- * Timed is from the return of each filing until the engine lists its notice, and until the server has accepted its mail.
+ * {@code ./chancery bench notices [BURST [MILLIS]]}: runs the whole application in this process, with a mail server
+ * that takes MILLIS per message. Business registrations are submitted one at a time, then at full speed. Measures the
+ * time from each submission's return until the engine lists its notification, and until the server accepts its email.
  */
 public final class NoticesBench {
 

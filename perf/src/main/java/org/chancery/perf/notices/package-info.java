@@ -1,2 +1,2 @@
-/** How soon an applicant is told. */
+/** Measures how quickly applicants are notified. */
 package org.chancery.perf.notices;

@@ -27,7 +27,10 @@ import org.chancery.processes.est.EstService;
 import org.chancery.processes.evl.EvlService;
 import org.chancery.rules.LegalClock;
 
-/** The scenarios of P01 at a node that has P25 in force too, from the call to the report with its coverage. */
+/**
+ * Times the business registration scenarios, from call to coverage report, on a node that also has service rating
+ * deployed.
+ */
 public final class ScenariosBench {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());

@@ -1,2 +1,2 @@
-/** How long an analyst waits for scenarios. */
+/** Measures how long an analyst waits for scenario runs. */
 package org.chancery.perf.scenario;

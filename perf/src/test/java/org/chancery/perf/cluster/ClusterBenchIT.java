@@ -15,7 +15,7 @@ import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The whole run, with blocks too short to say anything. */
+/** Runs the whole benchmark with blocks too short for meaningful results. */
 @Tag(Suite.POSTGRES)
 class ClusterBenchIT {
 
@@ -31,7 +31,7 @@ class ClusterBenchIT {
                 .hasSize(3)
                 .allSatisfy(tally -> assertThat(tally.processorMillis().median())
                         .isPositive()
-                        .isFinite()); // without a single transition it is not
+                        .isFinite()); // not finite if there were no transitions
         assertThat(comparison.replayed().min()).isPositive();
         assertThat(printed(comparison)).contains("cluster of three nodes ÷ Operaton on PostgreSQL with 2 replicas");
         List<Long> processes = comparison.sides().stream()
@@ -43,7 +43,7 @@ class ClusterBenchIT {
                 .noneMatch(line -> line.getParent().toFile().exists());
     }
 
-    /** A server says that it has stopped just before it has. One that is dead and not buried has no program any more. */
+    /** A server reports that it has stopped just before it exits. A zombie process has no command. */
     private static void awaitEnd(List<Long> processes) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (processes.stream()

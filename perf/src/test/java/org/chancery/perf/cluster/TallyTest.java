@@ -39,7 +39,7 @@ class TallyTest {
         assertThat(comparison.replayAgainstOperaton()).isEqualTo(2);
     }
 
-    /** Blocks of ten seconds with so many transitions. */
+    /** Creates ten-second blocks with these transition counts. */
     private static Tally tally(long... transitions) {
         Tally tally = new Tally();
         for (long count : transitions) {

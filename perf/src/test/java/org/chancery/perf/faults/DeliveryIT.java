@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Of the deaths of {@code bench delivery}, the one after which a message is both taken in and still in its outbox. */
+/** Runs the {@code bench delivery} crash that leaves a message both received and still in its outbox. */
 @Tag(Suite.FAULTS)
 class DeliveryIT {
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // the nodes' output tells what went wrong
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // keeps the nodes' output for diagnosis
     private Path folder;
 
     @Test

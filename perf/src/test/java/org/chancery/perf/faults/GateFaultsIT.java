@@ -17,8 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A node killed at every step of the gate, in its own JVM, with a real quorum: nothing lost, nothing twice. */
-@Execution(ExecutionMode.CONCURRENT) // one process at a time, which waits a minute for any election
+/**
+ * Kills a node at every step of the commit gate, in its own JVM with a real quorum. Nothing may be lost or duplicated.
+ */
+@Execution(ExecutionMode.CONCURRENT) // each test runs one process at a time, which waits up to a minute for an election
 class GateFaultsIT {
 
     private static final int ROUNDS = Integer.getInteger("faults.rounds", 24);

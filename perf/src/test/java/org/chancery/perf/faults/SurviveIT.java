@@ -14,14 +14,15 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One fault of each sort, at one node of three while people work in two shards: nothing lost, nothing twice, nothing told
- * wrongly. This seed slows a disk down, then cuts a leader off, stops one, sets one's clock an hour ahead and kills one.
+ * Injects one fault of each kind into one node of three while clients work in two shards. Nothing may be lost,
+ * duplicated or misreported. This seed slows a disk, then partitions a leader, suspends one, sets one's clock an hour
+ * ahead and kills one.
  */
 @Requires({Tool.TEST_HOSTS, Tool.POSTGRESQL})
 @Tag(Suite.FAULTS)
 class SurviveIT {
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // the nodes' output tells what went wrong
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS) // keeps the nodes' output for diagnosis
     private Path folder;
 
     @Test

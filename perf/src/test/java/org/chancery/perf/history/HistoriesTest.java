@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.chancery.perf.history.Linearizability.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** Histories whose verdict is known: those drawn in papers, and a few lines in each form in which Jepsen's are published. */
+/**
+ * Checks histories with known verdicts: examples from the literature, and short samples in each published Jepsen
+ * format.
+ */
 class HistoriesTest {
 
     @Test

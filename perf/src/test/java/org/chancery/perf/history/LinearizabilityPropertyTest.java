@@ -17,8 +17,8 @@ import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
- * Histories that come of a case at which people really work at the same time are linearizable; of those with one answer
- * changed the checker says what trying every order says.
+ * Histories generated from concurrent work on a case are linearizable. With one response changed, the checker must
+ * agree with a brute-force search.
  */
 class LinearizabilityPropertyTest {
 
@@ -54,7 +54,7 @@ class LinearizabilityPropertyTest {
 
     private record Moment(String person, Call call, long called, long happened, long answered) {}
 
-    /** Each call takes effect at one moment between its time and its answer's; a few are never answered. */
+    /** Each call takes effect at one instant between invocation and response; a few never get a response. */
     private List<Operation<Call, String>> real() {
         List<Moment> moments = new ArrayList<>();
         for (String person : PEOPLE) {
@@ -105,7 +105,7 @@ class LinearizabilityPropertyTest {
         return altered;
     }
 
-    /** By the definition: some operation that nobody's answer precedes comes first, and the others follow. */
+    /** Applies the definition: picks an operation that no other response precedes, then recurses on the rest. */
     private static boolean anyOrder(List<Operation<Call, String>> left, State state) {
         if (left.stream().allMatch(operation -> operation.answer().isEmpty())) {
             return true;

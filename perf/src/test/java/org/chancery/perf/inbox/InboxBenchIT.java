@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole bench at a tiny size: no time is judged, every answer is. */
+/** Runs the whole benchmark at a tiny size, checking every response but no timings. */
 @Tag(Suite.INTEROP)
 class InboxBenchIT {
 
@@ -23,7 +23,7 @@ class InboxBenchIT {
         new InboxBench(application, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), folder)
                 .measure(300, 70, 1, said::add);
 
-        // One more is open: the case of which the others are copies.
+        // One extra case is open: the template from which the others are copied.
         assertThat(said).contains("Listed: 301 at first, 281 at last; 20 completed");
         assertThat(Listing.OTHERS)
                 .allSatisfy(list ->

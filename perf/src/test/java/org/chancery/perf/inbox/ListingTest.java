@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 
-/** A quick answer counts only if it is the page that was asked for. */
+/** A fast response counts only if it is the requested page. */
 class ListingTest {
 
     private static final String COMPANY = Permits.values(7).get("company");

@@ -8,12 +8,12 @@ import org.chancery.processes.LegalCounting;
 import org.chancery.processes.ShippedFiles;
 import org.chancery.rules.LegalClock;
 
-/** The services as an office with a twin starts them. Nobody applies for them: alerts and operators open their cases. */
+/** The services deployed on a node with a twin. They have no applicants: alerts and operators start their cases. */
 public final class CityServices {
 
     private CityServices() {}
 
-    /** @param clock counts the deadlines; its zone is the office's */
+    /** @param clock computes deadlines in the office's time zone */
     public static List<ServiceBundle> bundles(LegalClock clock) {
         return List.of(
                 bundle("iot", "inspect", "watch triage", "household-meter not-needed once-more", clock),

@@ -4,10 +4,10 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Work;
 import org.chancery.rules.LegalClock;
 
-/** Tells the applicant once what is missing (市场主体登记管理条例 Art 19 (2)) and until when it may be supplied. */
+/** Issues a single correction notice (市场主体登记管理条例 Art 19 (2)) and sets the applicant's deadline. */
 final class AskSupplement implements Work {
 
-    /** Parameter of the office, not of the law. */
+    /** Set by the office, not by law. */
     private static final int WORKING_DAYS = 5;
 
     private final LegalClock clock;

@@ -4,25 +4,25 @@ import java.util.List;
 import org.chancery.engine.Work;
 
 /**
- * One of the departments that work side by side after registration.
+ * One of the departments that work in parallel after registration.
  *
- * @param key its organisation code; its task, form and variables are named after it
+ * @param key the organisation code, after which its task, form and variables are named
  */
 record Branch(String key) {
 
-    /** In the order of the diagram. With registration itself these are the seven steps (环节). */
+    /** In diagram order. Together with the registration, these are the seven steps (环节). */
     static final List<Branch> ALL = List.of("seal", "tax", "hrss", "nhsa", "hpf", "bank").stream()
             .map(Branch::new)
             .toList();
 
     private static final String APPROVED = "approve";
 
-    /** Whether it approved, at once or when its rejection was made good. */
+    /** Returns whether the department approved, either initially or after a remedy. */
     boolean isGranted(Work.Context context) {
         return isApproved(context, key + "Outcome") || isApproved(context, key + "RemedyOutcome");
     }
 
-    /** Whether it rejected, and has not decided again. */
+    /** Returns whether the department rejected and has not yet decided again. */
     boolean isBeingRemedied(Work.Context context) {
         return !isApproved(context, key + "Outcome")
                 && context.variable(key + "RemedyOutcome").isEmpty();

@@ -10,8 +10,8 @@ import org.chancery.rules.LegalClock;
 import org.chancery.rules.UnifiedSocialCreditCode;
 
 /**
- * Establishes the facts that the completeness decision rests on. What is personal goes in, only yes or no comes out, so
- * that anybody may evaluate the decision again.
+ * Derives the inputs of the completeness decision. Personal data is reduced to booleans, so that anyone can re-evaluate
+ * the decision.
  */
 final class CheckParticulars implements Work {
 
@@ -38,8 +38,8 @@ final class CheckParticulars implements Work {
     }
 
     /**
-     * What the decision asks, and anybody may know, tells of no single person. What is wrong with whom is sealed for that
-     * person: only the case's own people read it, and nobody once the person is erased.
+     * The public decision inputs are aggregates that identify no individual. Findings about a person are encrypted with
+     * their subject key, so only case participants can read them, until that person is erased.
      */
     private void persons(Context context, LocalDate today) {
         Optional<String> legalRep = context.personal("legalRepId").filter(id -> CitizenId.isValid(id, today));
@@ -51,7 +51,7 @@ final class CheckParticulars implements Work {
                 .isPresent();
         List<String> holders = Lists.column(context.personal("naturalShareholders"), "shareholderId");
         List<String> companies = companies(context);
-        // a company without any shareholder fails as well: there is nobody whose identity could be confirmed
+        // a company without shareholders also fails, since there is no identity to confirm
         boolean shareholders = !(holders.isEmpty() && companies.isEmpty())
                 && holders.stream().allMatch(id -> CitizenId.isValid(id, today));
         context.found("legalRepIdValid", "legalRep", String.valueOf(legalRep.isPresent()));

@@ -3,8 +3,8 @@ package org.chancery.processes.est;
 import org.chancery.engine.Work;
 
 /**
- * Closes the making good of a rejected step. Before the results are delivered it changes nothing, since they will tell;
- * afterwards it brings the case up to date.
+ * Completes the remedy of a rejected step. It updates the case only if the results were already delivered; otherwise
+ * the delivery includes the outcome.
  */
 final class CloseRemedy implements Work {
 

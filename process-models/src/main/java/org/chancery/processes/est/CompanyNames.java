@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.chancery.engine.Registers;
 
-/** Names of the companies registered so far. Two names that a reader cannot tell apart are one. */
+/** The register of company names. Names that look the same to a reader count as equal. */
 final class CompanyNames {
 
     private static final String REGISTER = "est-company-name";
@@ -16,15 +16,15 @@ final class CompanyNames {
         return registers.find(REGISTER, key(name)).isEmpty();
     }
 
-    /** @return false if the name was taken meanwhile */
+    /** @return {@code false} if the name is already taken */
     static boolean take(Registers registers, String name, String creditCode) {
         return registers.enter(REGISTER, key(name), creditCode);
     }
 
     /**
-     * Why a name cannot be registered, as a message code. One character may be written out as fifteen (U+FDFA), so a
-     * name that is short enough for the form may be too long for the register: that is told to whoever applies, not
-     * found out by the registrar who grants.
+     * Returns a message code if the name cannot be registered. Normalisation can expand one character to fifteen
+     * (U+FDFA), so a name may fit the form but not the register. The applicant should see that error, not the
+     * registrar.
      */
     static Optional<String> fault(String name) {
         int length = key(name).length();

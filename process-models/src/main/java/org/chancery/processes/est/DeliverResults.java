@@ -6,10 +6,10 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Limits;
 import org.chancery.engine.Work;
 
-/** Tells the applicant once how all departments decided. A rejection leaves the others standing. */
+/** Reports all departments' decisions to the applicant at once. One rejection does not affect the other decisions. */
 final class DeliverResults implements Work {
 
-    /** For making good what was rejected there are as many working days again as the law gives for the registration. */
+    /** A remedy gets as many working days as the statutory limit for the registration. */
     static final Limits REMEDY = Limits.of(StartClock.LIMITS.office(), StartClock.LIMITS.statutory());
 
     @Override
@@ -17,11 +17,11 @@ final class DeliverResults implements Work {
         summarise(context);
         context.set("closed", true);
         if (Branch.ALL.stream().anyMatch(branch -> branch.isBeingRemedied(context))) {
-            context.startClock(REMEDY); // the clock of the registration has stopped, and nobody else's runs
+            context.startClock(REMEDY); // the registration's clock has stopped, and no other is running
         }
     }
 
-    /** States which steps are granted and what the case is to its public. */
+    /** Sets the granted and rejected steps and the public status. */
     static void summarise(Context context) {
         Predicate<Branch> granted = branch -> branch.isGranted(context);
         boolean all = Branch.ALL.stream().allMatch(granted);

@@ -9,14 +9,14 @@ import org.chancery.rules.CitizenId;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.UnifiedSocialCreditCode;
 
-/** The checks that the forms of this service name; their codes are keys of its texts. */
+/** The field checks that this service's forms use. Their error codes are keys in its message bundles. */
 public final class EstChecks {
 
     private EstChecks() {}
 
     /**
-     * @param now the engine's clock: nobody is born after today
-     * @param clock whose zone says which day today is
+     * @param now the engine's clock, used to reject future birth dates
+     * @param clock provides the time zone for today's date
      */
     public static Map<String, FieldCheck> all(InstantSource now, LegalClock clock) {
         return Map.of(
@@ -28,7 +28,7 @@ public final class EstChecks {
                 CompanyNames::fault);
     }
 
-    /** Who types a small x means the check character, which the standard writes as X: that is what is kept. */
+    /** Normalises a lower-case check character x to the standard's X before it is stored. */
     private record CitizenIdCheck(InstantSource now, LegalClock clock) implements FieldCheck {
 
         @Override

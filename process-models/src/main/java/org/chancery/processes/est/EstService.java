@@ -16,7 +16,7 @@ import org.chancery.processes.LegalCounting;
 import org.chancery.processes.ShippedFiles;
 import org.chancery.rules.LegalClock;
 
-/** The service as the application starts it. */
+/** Assembles the business registration service for deployment at startup. */
 public final class EstService {
 
     /** Process key. */
@@ -36,7 +36,7 @@ public final class EstService {
 
     private EstService() {}
 
-    /** @param clock counts the deadlines; its zone is the office's */
+    /** @param clock computes deadlines in the office's time zone */
     public static ServiceBundle bundle(LegalClock clock) {
         ReferenceData data = ReferenceData.demonstration();
         Map<String, Work> works = Map.of(

@@ -3,8 +3,8 @@ package org.chancery.processes.est;
 import java.math.BigDecimal;
 
 /**
- * Classes that the invoice risk is decided on. Records tell them to everybody; the figures behind them, which a public
- * register also shows, they do not. The borders are parameters of this system.
+ * Maps values to the classes used by the invoice risk decision. Records publish the classes, but not the exact values,
+ * which also appear in a public register. The thresholds are specific to this system.
  */
 final class InvoiceClasses {
 
@@ -15,17 +15,17 @@ final class InvoiceClasses {
 
     private InvoiceClasses() {}
 
-    /** @param expected staff */
+    /** @param expected the expected number of staff */
     static String staff(int expected) {
         return expected < 1 ? "none" : expected < FEW ? "few" : "several";
     }
 
-    /** @param registered capital in yuan */
+    /** @param registered the registered capital in yuan */
     static String capital(BigDecimal registered) {
         return registered.compareTo(LARGE) > 0 ? "large" : "usual";
     }
 
-    /** @param others companies registered at the address before */
+    /** @param others the number of companies already registered at the address */
     static String address(long others) {
         return others < 1 ? "own" : others < CROWDED ? "shared" : others < MASS ? "crowded" : "mass";
     }

@@ -10,14 +10,14 @@ import org.chancery.engine.Work;
 import org.chancery.rules.UnifiedSocialCreditCode;
 
 /**
- * Enters the company in the register and gives it its credit code. If its name went to another company since the check,
- * nothing is issued and a person decides.
+ * Registers the company and issues its credit code. If the name was taken since the check, nothing is issued and a
+ * clerk decides.
  */
 final class IssueLicence implements Work {
 
     /** An enterprise registered by market regulation (GB 32100 table 1). */
     private static final String ENTERPRISE = "91";
-    /** As the table of completeness has it for a name that is taken still. */
+    /** The legal basis that the completeness table gives for a name that is still taken. */
     private static final String NAME_TAKEN = "《市场主体登记管理条例》第十条、第二十条";
     /** The registrar's block of organisation codes. */
     private static final char BLOCK = 'M';
@@ -37,7 +37,7 @@ final class IssueLicence implements Work {
         UnifiedSocialCreditCode code =
                 UnifiedSocialCreditCode.issue(ENTERPRISE, division, BLOCK, registers.next("est-serial"));
         if (!CompanyNames.take(registers, name, code.value())) {
-            throw new EngineException.NotCurrent(null); // it went to another company while the number was drawn
+            throw new EngineException.NotCurrent(null); // the name was taken concurrently
         }
         context.set("creditCode", code.value());
         context.set("licenceIssued", true);
@@ -46,7 +46,7 @@ final class IssueLicence implements Work {
         context.set("addressClass", InvoiceClasses.address(others));
     }
 
-    /** Counters are kept for ever, and need no address to count: its SHA-256 does, base64url. */
+    /** Names the counter by the SHA-256 (base64url) of the address, because counters are stored permanently. */
     static String counter(String division, String address) {
         try {
             byte[] place = (division + "/" + address).getBytes(StandardCharsets.UTF_8);

@@ -7,21 +7,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists of a form, which the engine keeps as JSON text. */
+/** Parses form lists, which the engine stores as JSON text. */
 final class Lists {
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Lists() {}
 
-    /** The items of a list of texts. */
+    /** Returns the items of a list of strings. */
     static List<String> items(Optional<String> list) {
         List<String> items = new ArrayList<>();
         read(list).forEach(item -> items.add(item.asText()));
         return items;
     }
 
-    /** One field of every row; an empty text where a row has it not. */
+    /** Returns one field of every row; an empty string where it is missing. */
     static List<String> column(Optional<String> rows, String field) {
         List<String> column = new ArrayList<>();
         read(rows).forEach(row -> column.add(row.path(field).asText("")));

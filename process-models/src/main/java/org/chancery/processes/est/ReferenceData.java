@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What other authorities keep and registration looks up: the address library, persons barred from office, business items
- * that need a licence first.
+ * Reference data from other authorities: known addresses, persons barred from office, and business activities that
+ * require a prior licence.
  */
 final class ReferenceData {
 
@@ -32,7 +32,7 @@ final class ReferenceData {
         this.licenceFirst = licenceFirst;
     }
 
-    /** Made-up entries that ship with the product; a real office connects its own registers. */
+    /** Loads the bundled fictitious data. A real office connects its own registers. */
     static ReferenceData demonstration() {
         List<Street> streets = rows("demo-addresses.csv").stream()
                 .map(row -> new Street(row[0], row[1], Integer.parseInt(row[2]), Integer.parseInt(row[3])))
@@ -46,7 +46,7 @@ final class ReferenceData {
         return new ReferenceData(streets, barred, licenceFirst);
     }
 
-    /** Whether the library has this street and number in this division. */
+    /** Returns whether this street and number exist in the division. */
     boolean isKnownAddress(String division, String address) {
         Matcher parts = ADDRESS.matcher(address.strip());
         if (!parts.matches()) {
@@ -60,7 +60,7 @@ final class ReferenceData {
                         && number <= street.to());
     }
 
-    /** Whether this citizen may not be a legal representative on a day (市场主体登记管理条例 Art 12). */
+    /** Returns whether the citizen is barred from being a legal representative on that day (市场主体登记管理条例 Art 12). */
     boolean isBarred(String citizenId, LocalDate on) {
         LocalDate until = barredUntil.get(citizenId);
         return until != null && !on.isAfter(until);

@@ -6,14 +6,14 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Work;
 
 /**
- * Ends the case without a registration. The case then gives the reason and the ground of the person who refused, not
- * those of the check before it: 市场主体登记管理条例 Art 20 wants the reasons told.
+ * Ends the case without a registration. The case shows the reason and legal basis of the rejecting clerk, not those of
+ * the earlier check, because 市场主体登记管理条例 Art 20 requires the reasons to be stated.
  */
 final class RefuseRegistration implements Work {
 
-    /** What the check finds where nothing is amiss. */
+    /** The check's result for an application without defects. */
     private static final String COMPLETE = "COMPLETE";
-    /** Found by a person, in papers with which the check found nothing amiss. */
+    /** The reason if a clerk rejects an application that passed the check. */
     static final String NOT_REGISTRABLE = "NOT_REGISTRABLE";
 
     private static final Map<String, String> GROUNDS = Map.of(

@@ -8,14 +8,14 @@ import org.chancery.engine.Limits.Ground;
 import org.chancery.engine.Work;
 
 /**
- * Starts the clock once the papers are complete, or a refusal is proposed: time the applicant takes to supply what is
- * missing is not the office's.
+ * Starts the legal clock once the application is complete or a rejection is proposed. Time that the applicant spends on
+ * corrections does not count.
  */
 final class StartClock implements Work {
 
     /**
-     * The office promises one working day. The law demands three, and lets the head of the office add three (市场主体登记管理条例
-     * Art 19 (1)). How long a pause may last is a parameter of the office, not of the law.
+     * The office promises one working day. The statutory limit is three, which the head of the office may extend by
+     * three (市场主体登记管理条例 Art 19 (1)). The pause limits are set by the office, not by law.
      */
     static final Limits LIMITS = new Limits(
             "amr",
@@ -31,7 +31,7 @@ final class StartClock implements Work {
     @Override
     public void run(Context context) {
         context.set("closed", false);
-        if (context.variable(Limits.STATUTORY_DUE).isEmpty()) { // a case that was put back by hand keeps its clock
+        if (context.variable(Limits.STATUTORY_DUE).isEmpty()) { // a case that was moved back manually retains its clock
             context.set("calendarProvisional", context.startClock(LIMITS));
         }
         context.status(Status.OPEN);

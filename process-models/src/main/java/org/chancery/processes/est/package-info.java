@@ -1,2 +1,2 @@
-/** P01 企业开办, start a business: registration and six departments side by side. */
+/** Business registration (企业开办): the registration, followed by six departments in parallel. */
 package org.chancery.processes.est;

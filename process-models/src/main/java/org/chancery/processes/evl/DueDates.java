@@ -5,23 +5,23 @@ import org.chancery.engine.Cases.Status;
 import org.chancery.engine.Work.Context;
 import org.chancery.rules.LegalClock;
 
-/** The dates of a follow-up, in working days. */
+/** Sets the deadlines of a rating follow-up, in working days. */
 record DueDates(LegalClock clock) {
 
-    /** What the decision, and a review, say of a rating that stands. */
+    /** The decision or review result for a rating that remains valid. */
     static final String NOT_EXCLUDED = "none";
 
     private static final int CONTACT = 1;
 
-    /** For remedy, answer and call-back, from the rating on. */
+    /** Covers remedy, answer and call-back, counted from the rating. */
     private static final int ANSWER = 15;
 
-    /** To appeal, and to review an appeal: parameters of the office. */
+    /** For appealing and for reviewing an appeal. Set by the office. */
     private static final int APPEAL = 5;
 
     void start(Context context) {
         if (context.variable("answerDue").isPresent()) {
-            return; // a case that was put back by hand keeps its dates
+            return; // a case that was moved back manually retains its deadlines
         }
         Instant contact = in(CONTACT, context);
         Instant answer = in(ANSWER, context);
@@ -31,24 +31,24 @@ record DueDates(LegalClock clock) {
         context.deadlines(contact, answer);
     }
 
-    /** Contact is made; what is promised now is the answer. */
+    /** Switches the promised deadline to the answer, once contact is made. */
     static void promiseAnswer(Context context) {
         context.deadlines(answerDue(context), answerDue(context));
     }
 
-    /** An answer that was late stays so, however quick the one after an appeal is. */
+    /** A late answer stays late, even if the answer after an appeal is on time. */
     static void noteAnswer(Context context) {
         boolean before =
                 context.variable("answeredInTime").map(Boolean.class::cast).orElse(true);
         context.set("answeredInTime", before && !context.now().isAfter(answerDue(context)));
     }
 
-    /** The office's dates move with it: the time that the rater takes is not the office's. */
+    /** Also moves the office's deadlines, because the rater's time does not count. */
     void offerAppeal(Context context) {
         Instant due = in(APPEAL, context);
         context.set("appealDue", due);
         Instant after =
-                clock.workingDays(due, 1).at(); // or a case that ends for want of an appeal would be closed late
+                clock.workingDays(due, 1).at(); // otherwise a case that ends without an appeal would count as late
         context.deadlines(after, after);
         context.status(Status.SUPPLEMENT_ASKED);
     }

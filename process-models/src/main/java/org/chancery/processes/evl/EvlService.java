@@ -10,7 +10,7 @@ import org.chancery.engine.Work.Effects;
 import org.chancery.processes.ShippedFiles;
 import org.chancery.rules.LegalClock;
 
-/** The service as the application starts it. Nobody applies for it: a bad rating opens its cases. */
+/** Assembles the rating follow-up service for deployment at startup. Its cases are started by poor ratings. */
 public final class EvlService {
 
     /** Process key. */
@@ -21,7 +21,7 @@ public final class EvlService {
 
     private EvlService() {}
 
-    /** @param clock counts the deadlines; its zone is the office's */
+    /** @param clock computes deadlines in the office's time zone */
     public static ServiceBundle bundle(LegalClock clock) {
         DueDates dates = new DueDates(clock);
         Map<String, Work> works = Map.of(

@@ -1,2 +1,2 @@
-/** P25 好差评: what follows a bad rating (国办发〔2019〕51号). */
+/** Service rating (好差评): the follow-up of a poor rating (国办发〔2019〕51号). */
 package org.chancery.processes.evl;

@@ -19,8 +19,8 @@ import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
- * Changes the shipped models at random, by code that knows nothing of the comparison: each change is told, none that means
- * something is called cosmetic, and another spelling is no change.
+ * Mutates the bundled models at random, with code that is independent of the diff. Every change must be reported, no
+ * semantic change may be classed as cosmetic, and reformatting must not count as a change.
  */
 class ComparisonPropertyTest {
 

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A form. */
+/** Mutates a form. */
 final class JsonMutant implements Mutant {
 
     private static final Set<String> IDLE =
@@ -44,7 +44,7 @@ final class JsonMutant implements Mutant {
         }
     }
 
-    /** Each name of a member is as likely as any other, however often it occurs. */
+    /** Picks each member name with equal probability, regardless of how often it occurs. */
     @Override
     public Mutation mutate() {
         String name = any(members.stream().map(Member::name).distinct().toList());
@@ -75,7 +75,7 @@ final class JsonMutant implements Mutant {
         return new Mutation("changed " + what, SHOWN.contains(name));
     }
 
-    /** With the members shuffled, and other names for its rows. */
+    /** Serialises the form with shuffled members and renamed rows. */
     @Override
     public String respelt() {
         return written(root).replace("\"Row_", "\"Line_");

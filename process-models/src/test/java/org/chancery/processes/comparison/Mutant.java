@@ -1,9 +1,9 @@
 package org.chancery.processes.comparison;
 
-/** A model that can be changed in one place, and written in another way. */
+/** Applies a single change to a model and serialises it with different formatting. */
 interface Mutant {
 
-    /** @param mayBeCosmetic whether it touched nothing but words, places in a drawing or order on a page */
+    /** @param mayBeCosmetic whether it changed only text, diagram positions or display order */
     record Mutation(String what, boolean mayBeCosmetic) {}
 
     Mutation mutate();

@@ -20,10 +20,10 @@ import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** A BPMN or DMN file. */
+/** Mutates a BPMN or DMN file. */
 final class XmlMutant implements Mutant {
 
-    /** They repeat what the flows say. */
+    /** These elements only duplicate the sequence flows. */
     private static final Set<String> IDLE = Set.of("incoming", "outgoing");
 
     private static final Set<String> SHOWN = Set.of("laneSet", "lane", "flowNodeRef", "description", "documentation");
@@ -51,7 +51,7 @@ final class XmlMutant implements Mutant {
         }
     }
 
-    /** Each name of an element is as likely as any other, however often it occurs. */
+    /** Picks each element name with equal probability, regardless of how often it occurs. */
     @Override
     public Mutation mutate() {
         String tag = any(elements.stream().map(Element::getLocalName).distinct().toList());
@@ -138,7 +138,7 @@ final class XmlMutant implements Mutant {
         return made("rerouted " + flow.getAttribute("id") + " with " + other.getAttribute("id"), false);
     }
 
-    /** All the same words are still in the file. */
+    /** Swaps the text of two elements, so that the file still contains the same words. */
     private Optional<Mutation> exchange(Element element) {
         Element other = any(named(element.getLocalName()));
         String text = element.getTextContent();
@@ -166,7 +166,7 @@ final class XmlMutant implements Mutant {
         return Optional.of(new Mutation(what, mayBeCosmetic));
     }
 
-    /** With other prefixes, the attributes shuffled, other blanks and comments. */
+    /** Serialises the model with different prefixes, attribute order, whitespace and comments. */
     @Override
     public String respelt() {
         StringBuilder xml = new StringBuilder();

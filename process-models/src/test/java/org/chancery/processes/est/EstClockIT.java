@@ -18,7 +18,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Limits.Ground;
 import org.junit.jupiter.api.Test;
 
-/** Who pauses, resumes and extends the clock of P01, and what moves with it. */
+/** Tests pausing, resuming and extending the legal clock of business registration: permissions and effects. */
 class EstClockIT extends OnAClockedOffice {
 
     /** The steps share one node and its clock, which only moves forward. */
@@ -102,7 +102,7 @@ class EstClockIT extends OnAClockedOffice {
         }
     }
 
-    /** The code of each one's refusal; empty if it was done. */
+    /** Runs both actions concurrently and returns each rejection code, or an empty string on success. */
     private static List<String> race(Runnable one, Runnable other) throws Exception {
         CyclicBarrier start = new CyclicBarrier(2);
         List<Callable<String>> both = List.of(one, other).stream()

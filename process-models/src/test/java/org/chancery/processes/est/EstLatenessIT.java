@@ -23,7 +23,7 @@ import org.chancery.engine.casefile.Transactions;
 import org.junit.jupiter.api.Test;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
-/** What the cases of P01 wait for, and what supervisors are told of those that are late. */
+/** Tests the wait reasons of business registration cases and how late cases are reported to supervisors. */
 class EstLatenessIT extends OnAClockedOffice {
 
     /** The steps share one node and its clock, which only moves forward. */
@@ -93,7 +93,7 @@ class EstLatenessIT extends OnAClockedOffice {
 
         engine.close();
         clock.move(at("03-30 18:01"));
-        start("second"); // another node, which knows what the ledger knows
+        start("second"); // another node, rebuilt from the ledger
         until(() ->
                 told(paused, "clock-lapsed") == 1 && standing(late).escalated().containsKey(Limit.STATUTORY));
         assertThat(told(late, "clock-escalated")).isEqualTo(2);
@@ -106,7 +106,7 @@ class EstLatenessIT extends OnAClockedOffice {
         String number = file("04-01 09:00"); // in 650102
         clock.move(at("04-02 18:01"));
         Actor admin = of("p-admin", "city", Role.ADMINISTRATOR);
-        // As an operator they see every case, which gives no say in any.
+        // The operator role makes every case visible but grants no control over its clock.
         Actor chief = new Actor("p-chief", "amr", Set.of(Role.SUPERVISOR, Role.PROCESS_OPERATOR), Set.of("amr"));
         Duties duties = engine.workplace().duties();
         PATIENT.act(() -> duties.enrol(List.of(chief)));

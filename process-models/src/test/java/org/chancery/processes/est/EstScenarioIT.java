@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The scenarios of P01 through the real engine and a quorum of three voters. */
+/** Runs the business registration scenarios on the real engine with three voters. */
 @Tag(Suite.CLUSTER)
 class EstScenarioIT {
 
@@ -59,7 +59,7 @@ class EstScenarioIT {
                 AuditReport report = open.audit();
                 assertThat(report.differences()).isEmpty();
                 assertThat(report.rows()).isPositive();
-                // facts of no single person, classes instead of amounts that a company register also shows
+                // no facts about individuals, and classes instead of amounts that a company register also shows
                 assertThat(open.publicRecords().replaceAll(COMMITMENT, ""))
                         .contains(
                                 "\"outcome\":\"refuse\"",
@@ -77,7 +77,7 @@ class EstScenarioIT {
         }
     }
 
-    /** Ids of the gateways, decisions and boundary events of the model, and of the flows that leave a gateway. */
+    /** Returns the ids of the model's gateways, decisions and boundary events, and of their outgoing flows. */
     private static List<String> ways() {
         try (InputStream model = EstService.class.getResourceAsStream("est.bpmn")) {
             String text = new String(model.readAllBytes(), StandardCharsets.UTF_8);

@@ -140,7 +140,7 @@ class EstServiceTest {
         }
     }
 
-    /** What the form offers and what the work and the decision know are the same. */
+    /** The form's options must match the values that the handlers and the decision use. */
     @Test
     void formsDecisionsAndReferenceDataSpeakOfTheSameThings() throws IOException {
         Set<String> english = texts("en").stringPropertyNames();
@@ -172,7 +172,7 @@ class EstServiceTest {
         assertThat(CompanyNames.key("云杉甲有限公司")).isNotEqualTo(CompanyNames.key("云杉乙有限公司"));
     }
 
-    /** Names, numbers and free text of people never become process variables. */
+    /** Personal names, id numbers and free text never become process variables. */
     @Test
     void whatIdentifiesAPersonIsPersonal() throws IOException {
         Map<String, Set<String>> privacies = new TreeMap<>();
@@ -206,7 +206,7 @@ class EstServiceTest {
         assertThat(privacies.values()).as("a field is the same in every form").allMatch(set -> set.size() == 1);
     }
 
-    /** Each can be erased without the others (ADR 0006). */
+    /** Each person can be erased independently (ADR 0006). */
     @Test
     void everyPersonOfACaseHasAKeyOfTheirOwn() throws IOException {
         Map<String, Set<String>> subjects = new TreeMap<>();
@@ -222,7 +222,7 @@ class EstServiceTest {
         assertThat(subjects).isEmpty();
     }
 
-    /** Of the fields that a form takes in. */
+    /** Collects a form's personal input fields by data subject. */
     private static void subjects(JsonNode node, Map<String, Set<String>> into) {
         for (JsonNode component : node.path("components")) {
             JsonNode properties = component.path("properties");
@@ -274,7 +274,7 @@ class EstServiceTest {
                 .contains("check.credit-code.organisation-code");
     }
 
-    /** Eighteen signs, which Unicode writes out as fifteen letters each: more than the register can hold. */
+    /** Eighteen characters that each normalise to fifteen letters exceed the register's key length. */
     @Test
     void aNameThatCouldNeverBeGrantedIsRefusedWhenItIsEntered() throws Exception {
         String sly = "\uFDFA".repeat(18);
@@ -309,7 +309,7 @@ class EstServiceTest {
                 .hasSize(3);
     }
 
-    /** Operaton's own model API reads and writes the model without losing an element or attribute; defaults it adds. */
+    /** Operaton's model API reads and writes the model without losing elements or attributes, but adds defaults. */
     @Test
     void survivesARoundTripThroughTheModelApi() {
         List<Set<String>> before = tags(text("est.bpmn"));
@@ -320,7 +320,7 @@ class EstServiceTest {
         }
     }
 
-    /** Every node and flow has a place in the diagram. */
+    /** Every node and flow appears in the diagram. */
     @Test
     void everythingIsDrawn() {
         String xml = text("est.bpmn");
@@ -332,7 +332,7 @@ class EstServiceTest {
         }
     }
 
-    /** Every opening tag as the set of its name and its attributes. */
+    /** Returns each opening tag as a set of its name and attributes. */
     private static List<Set<String>> tags(String xml) {
         return Pattern.compile("<[\\w:]+(?:\\s+[\\w:]+=\"[^\"]*\")*")
                 .matcher(xml)

@@ -42,7 +42,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
-/** P01 on a real node. Time only goes forward, so each subclass is one test whose steps start in March 2026. */
+/**
+ * Business registration on a real node. Time only moves forward, so each subclass is one test whose steps start in
+ * March 2026.
+ */
 abstract class OnAClockedOffice {
 
     static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
@@ -98,7 +101,7 @@ abstract class OnAClockedOffice {
         }
     }
 
-    /** The case, its task and its two timers have these dates. */
+    /** Asserts the due dates of the case, its task and its two timers. */
     static void dated(String number, String promised, String statutory) {
         assertThat(standing(number).promised()).isEqualTo(at(promised));
         assertThat(engine.cases().view(FOUNDER, number).summary().statutory()).contains(at(statutory));

@@ -15,14 +15,14 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Rerun;
 
-/** What is asked of the cases that other tests have left on a node. */
+/** Assertions on the business registration cases that other tests have left on a node. */
 final class PastOfP01 {
 
     private static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
 
     private PastOfP01() {}
 
-    /** Each decision is made again, and each case that has ended is played again, as its records tell. */
+    /** Asserts that re-evaluating each decision and backtesting each ended case reproduces the records. */
     static void comesOutAgain(Engine engine) {
         Cases cases = engine.cases();
         List<Cases.Summary> all = cases.list(AUDITOR, "", 0, Cases.MOST);

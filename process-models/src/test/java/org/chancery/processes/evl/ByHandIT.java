@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator cannot gain for the office, or take from an applicant, in P01 and its follow-up P25. */
+/**
+ * Tests that an operator cannot favour the authority or disadvantage an applicant, in business registration or in the
+ * service rating follow-up.
+ */
 @Tag(Suite.CLUSTER)
 class ByHandIT {
 

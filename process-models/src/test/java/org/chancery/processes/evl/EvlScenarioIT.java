@@ -37,7 +37,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scenarios of P25, each after a case of P01, through the real engine and a quorum of three voters. */
+/**
+ * Runs the service rating scenarios, each after a business registration case, on the real engine with a quorum of three
+ * voters.
+ */
 @Tag(Suite.CLUSTER)
 class EvlScenarioIT {
 
@@ -111,7 +114,7 @@ class EvlScenarioIT {
         return new Ratings.Count(EstService.KEY, grades, excluded, inTime.get(true), inTime.get(false));
     }
 
-    /** Here, since it takes a calendar, which the engine's own tests of notices have not. */
+    /** Tested here because it needs a calendar, which the engine's notification tests lack. */
     @Test
     void theApplicantIsToldOfAPauseItsEndAndAnExtension() {
         office.fresh(Set.of("companyName", "address"));

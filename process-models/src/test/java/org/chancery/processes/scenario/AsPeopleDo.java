@@ -5,11 +5,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.function.Supplier;
 
-/** Stands between a scenario and a face of the engine, and has the say on each call. */
+/** Intercepts each call from a scenario to an engine service. */
 @FunctionalInterface
 interface AsPeopleDo {
 
-    /** @param own makes the call, with the arguments as they are then */
+    /** @param own proceeds with the call, using the current contents of the argument array */
     Object call(String method, Object[] arguments, Supplier<Object> own);
 
     static <T> T before(Class<T> face, T own, AsPeopleDo front) {

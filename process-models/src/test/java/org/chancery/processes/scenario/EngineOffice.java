@@ -43,8 +43,8 @@ import org.chancery.processes.est.EstService;
 import org.chancery.rules.TestCalendar;
 
 /**
- * The product's runner of scenarios on a real node and a real quorum of three voters. Several scenarios share it: {@link
- * #fresh} keeps their cases apart.
+ * Runs the product's scenario runner on a real node with a quorum of three voters. Several scenarios share one
+ * instance; {@link #fresh} keeps their cases apart.
  */
 public final class EngineOffice implements AutoCloseable {
 
@@ -62,14 +62,14 @@ public final class EngineOffice implements AutoCloseable {
     private final Optional<Counting> counting;
     private final List<Moment> moments = new ArrayList<>();
 
-    /** How a case was seen when its newest record was this leaf. */
+    /** The view of a case when this leaf was its latest record. */
     public record Moment(String number, long leaf, Cases.View view) {}
 
     public EngineOffice(Path data, MovableClock clock, ServiceBundle bundle, Map<String, FieldCheck> checks) {
         this(data, clock, List.of(bundle), checks);
     }
 
-    /** @param services applications are filed for the first of them */
+    /** @param services the services to deploy; applications are submitted to the first */
     public EngineOffice(Path data, MovableClock clock, List<ServiceBundle> services, Map<String, FieldCheck> checks) {
         this.bundle = services.getFirst();
         this.clock = clock;
@@ -84,7 +84,7 @@ public final class EngineOffice implements AutoCloseable {
                                     services,
                                     checks,
                                     false)
-                            // witnesses judge signed records as they do others
+                            // witnesses check signed records like any others
                             .signingRecordsWith(NodeKey.inFile(data, "engine-1", NodeKey.Algorithm.SM2)),
                     quorum.ledger(),
                     quorum.personKeys());
@@ -95,9 +95,9 @@ public final class EngineOffice implements AutoCloseable {
     }
 
     /**
-     * Begins a scenario of its own.
+     * Starts a new scenario.
      *
-     * @param told fields that tell companies apart; a mark of the scenario is added to them
+     * @param told fields that identify a company; the scenario number is appended to their values
      */
     public void fresh(Set<String> told) {
         // The next scenario sets the clock back. Escalations that are due must be recorded before that: a later
@@ -160,7 +160,7 @@ public final class EngineOffice implements AutoCloseable {
                 plain, view.definitionId(), view.tokens(), view.passed(), view.incidents(), view.fields());
     }
 
-    /** The names of its scenarios. */
+    /** Returns the names of the service's scenarios. */
     public static List<String> scenarios(ServiceBundle service) {
         return service.scenarios().keySet().stream()
                 .filter(file -> !new Scenario(service.scenarios().get(file)).isOnlyUsual())
@@ -168,7 +168,7 @@ public final class EngineOffice implements AutoCloseable {
                 .toList();
     }
 
-    /** The application for P01 that scenarios file as usual. */
+    /** Returns the default business registration application used by scenarios. */
     public static Map<String, Object> usual() {
         return Scenario.usualIn(EstService.bundle(TestCalendar.legalClock()).scenarios())
                 .orElseThrow()
@@ -199,7 +199,7 @@ public final class EngineOffice implements AutoCloseable {
         office.rate(grade, comment, phone);
     }
 
-    /** The case's newest notice. */
+    /** Returns the case's latest notification. */
     public Notices.Notice told() {
         return office.current().told().orElseThrow();
     }
@@ -216,12 +216,12 @@ public final class EngineOffice implements AutoCloseable {
         return office.current().fact(name);
     }
 
-    /** For what no sentence of a scenario asks. */
+    /** Exposes the engine for checks that no scenario statement covers. */
     public Engine engine() {
         return engine;
     }
 
-    /** Between two readings of its last leaf, since the node's own rounds may add one. */
+    /** Reads the last leaf before and after the view, since a background task may append one. */
     private void remember() {
         office.filed().map(PlayedCase::number).ifPresent(number -> {
             Moment moment;
@@ -236,12 +236,12 @@ public final class EngineOffice implements AutoCloseable {
         return engine.cases().trail(APPLICANT, number).getLast().leaf();
     }
 
-    /** What was seen at each step, in order. */
+    /** Returns the snapshot taken at each step, in order. */
     public List<Moment> moments() {
         return List.copyOf(moments);
     }
 
-    /** The case of a moment as the ledger tells it now. */
+    /** Reconstructs the case from the ledger as of the snapshot's leaf. */
     public Cases.View asItWas(Moment moment) {
         return engine.cases().view(APPLICANT, moment.number(), moment.leaf());
     }
@@ -253,14 +253,14 @@ public final class EngineOffice implements AutoCloseable {
         return marked;
     }
 
-    /** The public parts of all records, as a stranger reads them. */
+    /** Returns the public parts of all records, as a third party sees them. */
     public String publicRecords() {
         return engine.ledger().leaves(0, engine.ledger().head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining("\n"));
     }
 
-    /** What the second opinion holds of all records, all but the lawful. */
+    /** Runs the conformance checker on all records; conformant records yield no finding. */
     public List<Judgement> judged() {
         return judged(engine.judge());
     }
@@ -273,7 +273,7 @@ public final class EngineOffice implements AutoCloseable {
         return judged;
     }
 
-    /** Whether ledger and database agree row by row. */
+    /** Compares ledger and database row by row. */
     public AuditReport audit() {
         return engine.audit(AUDITOR);
     }

@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** A clock that stands still until it is moved. */
+/** A clock that changes only when it is moved. */
 public final class MovableClock extends Clock {
 
     private final AtomicReference<Instant> now;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The scenarios that come with the services, by the very call that the analyst's screen makes. */
+/** Runs the scenarios bundled with the services, using the same call as the analyst's screen. */
 class ShippedScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
@@ -42,7 +42,7 @@ class ShippedScenariosTest {
 
     private static Engine engine;
 
-    /** Long after the days on which they play: whom a scenario calls unborn is born by then. */
+    /** Starts long after the scenarios' dates, when their future birth dates are already in the past. */
     @BeforeAll
     static void open() {
         Clock clock = new MovableClock(Instant.parse("2026-12-28T00:00:00Z"));

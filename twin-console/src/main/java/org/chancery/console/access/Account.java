@@ -7,17 +7,17 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 
 /**
- * One person who may sign in.
+ * A user who may sign in.
  *
- * @param username what they type, lower case
+ * @param username the login name, in lower case
  * @param passwordHash Argon2id, in Spring Security's encoding
- * @param personId the pseudonym under which the engine and the ledger know them
- * @param names name to show, by language tag
- * @param organisation code of the organisation they act for
- * @param roles what they may do in the system at large
- * @param groups candidate groups whose tasks they may take
- * @param demo whether this is one of the {@link DemoAccounts}, which may sign in under the demo profile only
- * @param providerSubject the {@code sub} under which the identity provider knows the same person; empty if it does not
+ * @param personId the user's pseudonym in the engine and the ledger
+ * @param names display names by language tag
+ * @param organisation code of the user's organisation
+ * @param roles system-wide roles
+ * @param groups candidate groups whose tasks the user may claim
+ * @param demo whether this is one of the {@link DemoAccounts}, which may sign in only under the demo profile
+ * @param providerSubject the user's {@code sub} at the identity provider; empty if not linked
  */
 public record Account(
         String username,
@@ -30,7 +30,7 @@ public record Account(
         boolean demo,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String providerSubject) {
 
-    /** @throws NullPointerException if a member is missing; the message names it */
+    /** @throws NullPointerException if a field is missing; the message names it */
     public Account {
         present(username, "username");
         present(passwordHash, "passwordHash");
@@ -42,7 +42,7 @@ public record Account(
         providerSubject = Objects.requireNonNullElse(providerSubject, "");
     }
 
-    /** Of somebody whom no identity provider leads to. */
+    /** Creates an account that is not linked to an identity provider. */
     public Account(
             String username,
             String passwordHash,
@@ -59,12 +59,12 @@ public record Account(
         return Objects.requireNonNull(member, () -> "an account lacks the field '" + name + "'");
     }
 
-    /** As whom this person acts in the engine. */
+    /** Returns the user's identity in the engine. */
     public Actor actor() {
         return new Actor(personId, organisation, roles, groups);
     }
 
-    /** The same without a name to show. */
+    /** Returns a copy without display names. */
     Account unnamed() {
         return new Account(
                 username, passwordHash, personId, Map.of(), organisation, roles, groups, demo, providerSubject);

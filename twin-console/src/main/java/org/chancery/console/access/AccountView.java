@@ -18,7 +18,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Logins;
 
-/** A person's own sessions, passkeys and last log-ins. */
+/** Shows the current user's sessions, passkeys and recent logins. */
 @Route("account")
 @PermitAll
 public class AccountView extends Screen {

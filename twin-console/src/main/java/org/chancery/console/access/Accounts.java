@@ -27,14 +27,14 @@ import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The accounts of this installation: {@code accounts.json} in the data folder, readable by its owner only. They stand
- * apart from the ledger and the engine, which know pseudonyms only. Safe for use by many threads.
+ * Stores user accounts in the owner-only file {@code accounts.json} in the data directory. Accounts are separate from
+ * the ledger and the engine, which hold only pseudonyms. Thread-safe.
  */
 public final class Accounts {
 
     private static final JsonMapper JSON = JsonMapper.builder()
-            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) // a mistyped member is not passed over
-            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES) // an account without a mark is no demo account
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) // reject misspelt fields
+            .disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES) // a missing demo flag means false
             .build();
 
     private final Path file;
@@ -42,7 +42,7 @@ public final class Accounts {
     private final Map<String, Account> byPerson = new ConcurrentHashMap<>();
     private volatile Function<String, Optional<Account>> guests = person -> Optional.empty();
 
-    /** The file cannot be read or understood. */
+    /** Thrown if the file cannot be read or parsed. */
     public static final class Unusable extends RuntimeException {
 
         private static final long serialVersionUID = 1;
@@ -55,7 +55,7 @@ public final class Accounts {
         }
     }
 
-    /** @throws Unusable if the file exists but cannot be read or understood; the message names file, line and fault */
+    /** @throws Unusable if the file exists but cannot be read or parsed; the message gives the file, line and error */
     public Accounts(Path dataFolder) {
         this.file = dataFolder.resolve("accounts.json");
         if (Files.exists(file)) {
@@ -76,7 +76,7 @@ public final class Accounts {
         return Optional.ofNullable(byName.get(key(username)));
     }
 
-    /** The account that its operator has linked to this subject of the identity provider. */
+    /** Returns the account that the operator linked to this identity provider subject. */
     Optional<Account> bySubject(String subject) {
         return subject.isEmpty()
                 ? Optional.empty()
@@ -89,12 +89,12 @@ public final class Accounts {
                 .filter(account -> !account.providerSubject().isEmpty());
     }
 
-    /** Every account of the file, in no order. */
+    /** Returns all accounts in the file, unordered. */
     public List<Account> all() {
         return List.copyOf(byName.values());
     }
 
-    /** Also somebody who came through an identity provider, as they last did. */
+    /** Finds a local account, or a federated account as of its last login. */
     public Optional<Account> byPerson(String personId) {
         return ofFile(personId).or(() -> guests.apply(personId));
     }
@@ -103,7 +103,7 @@ public final class Accounts {
         return Optional.ofNullable(byPerson.get(personId));
     }
 
-    /** @param guests by pseudonym; no name leads to them */
+    /** @param guests finds federated accounts by pseudonym; they cannot be found by user name */
     void knowGuests(Function<String, Optional<Account>> guests) {
         this.guests = guests;
     }
@@ -112,19 +112,19 @@ public final class Accounts {
         return byName.isEmpty();
     }
 
-    /** Adds accounts, or replaces those of the same name, and writes the file before it returns. */
+    /** Adds or replaces accounts by user name and writes the file before returning. */
     public synchronized void put(Collection<Account> accounts) {
         accounts.forEach(this::index);
         write(List.copyOf(byName.values()));
     }
 
     /**
-     * Takes the names out of the accounts of whoever was erased, here and in the file. The file is read anew: an operator
-     * may have written to it since the start, and what they wrote stays.
+     * Removes the display names of erased persons from memory and from the file. The file is reread to preserve any
+     * edits made since start-up.
      *
-     * @param erased whether the person with this pseudonym was
-     * @return how many accounts lost their names
-     * @throws Unusable if the file cannot be read or understood; it is left as it is
+     * @param erased tests whether the person with a pseudonym was erased
+     * @return the number of accounts changed
+     * @throws Unusable if the file cannot be read or parsed; it is left unchanged
      */
     public synchronized int forgetNames(Predicate<String> erased) {
         Predicate<Account> named = account -> !account.names().isEmpty() && erased.test(account.personId());
@@ -169,7 +169,7 @@ public final class Accounts {
         }
     }
 
-    /** The place and the fault, without the reader's own classes. Members are quoted, values never. */
+    /** Describes the error and its location without class names. Quotes field names but never values. */
     private static String fault(JacksonException e) {
         TokenStreamLocation place = e.getLocation();
         String where = place == null ? "" : "line " + place.getLineNr() + ", column " + place.getColumnNr() + ": ";
@@ -191,7 +191,7 @@ public final class Accounts {
                 };
     }
 
-    /** Written beside the file and moved over it, so that a crash leaves the old or the new list, never half of one. */
+    /** Writes a temporary file and renames it, so that a crash leaves either the old or the new list. */
     private void write(List<Account> accounts) {
         try {
             Files.createDirectories(file.getParent());

@@ -11,14 +11,14 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.web.authentication.WebAuthenticationDetails;
 
 /**
- * Where a caller comes from, as far as it tells callers apart: an IPv4 address, or the first 64 bits of an IPv6 address,
- * since one line has all the others. Behind a trusted proxy it is the address that the proxy saw.
+ * Identifies a client's network: its IPv4 address, or the first 64 bits of its IPv6 address, since one subscriber
+ * controls the rest. Behind a trusted proxy, the address seen by the proxy is used.
  */
 public final class ClientNetwork {
 
     private static final int NETWORK_BYTES = 8;
 
-    /** Only what cannot be a host's name, which would be looked up. */
+    /** Never matches a host name, which would trigger a DNS lookup. */
     private static final Pattern IPV6 = Pattern.compile("[0-9a-fA-F:][0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
 
     private ClientNetwork() {}
@@ -31,7 +31,7 @@ public final class ClientNetwork {
         return of(request.getRemoteAddr());
     }
 
-    /** @param address as the container gives it */
+    /** @param address the remote address from the servlet container */
     public static String of(String address) {
         String bare = address.strip().replaceFirst("%.*$", "").replaceAll("\\s", "");
         if (!IPV6.matcher(bare).matches()) {

@@ -8,13 +8,13 @@ import java.util.UUID;
 import org.chancery.engine.Actor.Role;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
-/** The people of the demonstration: one founder, a clerk in each department, and those who watch over them. */
+/** The demo users: one founder, a clerk in each department, and the supervisory roles. */
 public final class DemoAccounts {
 
-    /** Known to everyone: accepted under the demo profile only, which serves the loopback interface only. */
+    /** Publicly known, so it is accepted only under the demo profile, which listens only on loopback. */
     public static final String PASSWORD = "chancery-demo";
 
-    /** One of them as the log-in page and the start-up output list it. */
+    /** A demo user, as listed on the login page and in the start-up output. */
     public record Demo(String username, String zh, String en, String organisation, Role role, Set<String> groups) {}
 
     public static final List<Demo> ALL = List.of(
@@ -51,12 +51,12 @@ public final class DemoAccounts {
         return new Demo(username, zh, en, department, Role.CLERK, Set.of(department));
     }
 
-    /** Adds those that do not exist yet; existing ones keep their pseudonym, and so their cases. */
+    /** Creates the missing accounts. Existing ones retain their pseudonym, and therefore their cases. */
     public static void ensure(Accounts accounts, PasswordEncoder encoder) {
         List<Account> fresh = new ArrayList<>();
         for (Demo demo : ALL) {
             if (accounts.byName(demo.username()).isEmpty()) {
-                // One hash for all: a salt for each would hide nothing of a password that is printed, and take seconds.
+                // Share one hash: separate salts would take seconds and cannot protect a public password.
                 String hash = fresh.isEmpty()
                         ? encoder.encode(PASSWORD)
                         : fresh.getFirst().passwordHash();

@@ -15,8 +15,8 @@ import org.springframework.security.web.AuthenticationEntryPoint;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * What a program is told that does not get in, in words of its language: RFC 9457 problem details with a {@code code},
- * and besides them the {@code message} that Operaton's clients read.
+ * Writes localised authentication errors for API clients as RFC 9457 problem details, with a {@code code} and with the
+ * {@code message} field that Operaton clients read.
  */
 final class DoorAnswer implements AuthenticationEntryPoint {
 

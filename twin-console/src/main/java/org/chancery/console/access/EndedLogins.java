@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Log-ins that were ended, for as long as a copy of their ticket could be shown. The other nodes are told at once; one
- * that does not run then learns it from the audit. Safe for use by many threads.
+ * Tracks ended logins for as long as a copy of their ticket could be presented. Other nodes are notified immediately; a
+ * node that is down finds out from the login audit. Thread-safe.
  */
 final class EndedLogins {
 
@@ -25,8 +25,8 @@ final class EndedLogins {
     private final Duration lifetime;
 
     /**
-     * @param recorded whether the audit tells of its end, or its passkey was removed
-     * @param lifetime of a ticket without an act
+     * @param recorded tests whether the audit records the login's end, or its passkey was removed
+     * @param lifetime the idle timeout of a ticket
      */
     EndedLogins(OtherNodes others, Predicate<LoginTicket> recorded, Clock clock, Duration lifetime) {
         this.others = others;
@@ -40,17 +40,17 @@ final class EndedLogins {
         });
     }
 
-    /** As far as this node was told. */
+    /** Checks only the revocations that this node has received. */
     boolean has(UUID login) {
         return ended.containsKey(login);
     }
 
-    /** Asks the database too. */
+    /** Also checks the database. */
     boolean hasOnRecord(LoginTicket ticket) {
         return has(ticket.login()) || recorded.test(ticket);
     }
 
-    /** @return whether that is news here */
+    /** @return whether the login was not already revoked on this node */
     boolean end(UUID login) {
         boolean news = note(login);
         byte[] told = ByteBuffer.allocate(2 * Long.BYTES)

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the names of persons who were erased out of this node's accounts, within a minute, whichever node the erasure
- * was confirmed at and however long this one was away.
+ * Removes the names of erased persons from this node's accounts within a minute, regardless of which node confirmed the
+ * erasure or how long this node was down.
  */
 public final class ErasedNames implements AutoCloseable {
 
@@ -21,7 +21,7 @@ public final class ErasedNames implements AutoCloseable {
     private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("erased-names").daemon().factory());
 
-    /** @param erased whether the key of the person with this pseudonym was destroyed */
+    /** @param erased tests whether the subject key for a pseudonym was destroyed */
     public ErasedNames(Accounts accounts, Predicate<String> erased) {
         this.accounts = accounts;
         this.erased = erased;
@@ -34,7 +34,7 @@ public final class ErasedNames implements AutoCloseable {
             if (found > 0) {
                 LOG.info("Removed the names of erased persons from {} accounts", found);
             }
-        } catch (RuntimeException e) { // the next round may succeed, and must take place
+        } catch (RuntimeException e) { // an exception would cancel later runs, which may succeed
             LOG.warn("Failed to remove the names of erased persons from the accounts: {}", e.getMessage());
         }
     }

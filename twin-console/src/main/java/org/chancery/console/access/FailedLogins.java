@@ -7,10 +7,10 @@ import org.chancery.engine.Logins.Way;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.AuthenticationException;
 
-/** Tells the journal of passwords that did not let anybody in. */
+/** Records failed password logins in the login audit. */
 record FailedLogins(Accounts accounts, LoginJournal journal) {
 
-    /** Who gave no password, or found the node busy, has not failed. */
+    /** Records a failure. Missing credentials and a busy node do not count as failures. */
     void note(Way way, AuthenticationException reason, HttpServletRequest request) {
         boolean blocked = reason instanceof PasswordCheck.Blocked;
         if (blocked || reason instanceof BadCredentialsException) {

@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** SHA-256. */
+/** Computes SHA-256 digests of strings. */
 final class Fingerprint {
 
     private Fingerprint() {}
 
-    /** 43 characters of base64url. */
+    /** Returns the digest as 43 base64url characters. */
     static String of(String text) {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(text));
     }

@@ -15,22 +15,22 @@ import org.chancery.engine.Actor.Role;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Makes accounts of what an identity provider says. They stand in no file and have no password. Their pseudonym follows
- * from issuer and subject alone (OpenID Connect Core §5.7), so all nodes give the same, and no name that somebody chooses
- * there leads to an account here.
+ * Creates accounts from an identity provider's claims. These accounts have no password and are not in the accounts
+ * file. The pseudonym depends only on issuer and subject (OpenID Connect Core §5.7), so it is the same on all nodes,
+ * and a user name chosen at the provider cannot select a local account.
  */
 final class Guests {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** The whole account travels in a cookie. */
+    /** Limited because the whole account is stored in a cookie. */
     private static final int LONGEST_NAME = 80;
 
     private static final String BASIS = "provider ";
 
     private final LoginSettings.Provider provider;
 
-    /** Stands where the password's hash does: a log-in ends when the settings that it rested on change. */
+    /** Used in place of the password hash, so that logins end when the provider settings change. */
     private final String basis;
 
     Guests(LoginSettings.Provider provider) {
@@ -53,8 +53,8 @@ final class Guests {
     }
 
     /**
-     * @param claims of an ID token that was checked
-     * @return empty unless the grants give them a role, and exactly one organisation
+     * @param claims the claims of a verified ID token
+     * @return empty unless the grants yield a role and exactly one organisation
      */
     Optional<Account> account(String subject, Map<String, Object> claims) {
         Set<String> held = held(claims);
@@ -81,7 +81,7 @@ final class Guests {
                 .toList();
     }
 
-    /** As Keycloak writes them. Roles in other clients of the same realm say nothing here. */
+    /** Reads roles and groups in Keycloak's format. Roles of other clients in the realm are ignored. */
     private Set<String> held(Map<String, Object> claims) {
         return Stream.of(
                         texts("realm:", claims, "realm_access", "roles"),
@@ -118,12 +118,12 @@ final class Guests {
         return account.passwordHash().startsWith(BASIS);
     }
 
-    /** Whether it was made under the settings of now. */
+    /** Returns whether the account was created under the current provider settings. */
     boolean holds(Account guest) {
         return provider.isSet() && guest.passwordHash().equals(basis);
     }
 
-    /** One line. */
+    /** Serialises the account as one line of JSON. */
     static String written(Account guest) {
         return JSON.writeValueAsString(guest);
     }

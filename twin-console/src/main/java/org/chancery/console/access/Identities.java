@@ -6,17 +6,18 @@ import java.util.Set;
 import org.chancery.engine.Actor;
 
 /**
- * Who somebody is here whom the identity provider vouches for. One person must not be two, or they would be both pairs of
- * eyes: whoever has an account signs in as that, once the operator has linked it to their subject. A name links nothing,
- * since people may choose theirs; it only shows that a link is missing.
+ * Maps a user authenticated by the identity provider to an account. One person must not have two identities, which
+ * would defeat the four-eyes rule, so a user with a local account signs in as that account once the operator has linked
+ * it to their subject. Users may choose their own names, so a matching name never creates a link; it only indicates
+ * that one is missing.
  *
- * @param demo whether the demo's accounts may sign in
+ * @param demo whether demo accounts may sign in
  */
 record Identities(Guests guests, Accounts accounts, boolean demo) {
 
     /**
-     * @param claims of an ID token that was checked
-     * @return empty if they are not let in; {@link #trouble} says why
+     * @param claims the claims of a verified ID token
+     * @return empty if the user is rejected; {@link #trouble} gives the reason
      */
     Optional<Account> account(String subject, Map<String, Object> claims) {
         Optional<Account> linked = accounts.bySubject(subject);
@@ -29,7 +30,7 @@ record Identities(Guests guests, Accounts accounts, boolean demo) {
         return guests.account(subject, claims).isPresent() ? LoginView.Trouble.NOT_LINKED : LoginView.Trouble.NO_GRANT;
     }
 
-    /** Citizens are not asked: any of them may bear a clerk's user name, and must not learn that there is one. */
+    /** Citizens are exempt: they may share a clerk's user name and must not learn that it exists. */
     private boolean lacksLink(Account guest, Map<String, Object> claims) {
         boolean citizen = guest.groups().isEmpty() && guest.roles().equals(Set.of(Actor.Role.APPLICANT));
         return !citizen
@@ -37,7 +38,7 @@ record Identities(Guests guests, Accounts accounts, boolean demo) {
                 && accounts.byName(name).isPresent();
     }
 
-    /** Whether a guest's log-in still holds: not once they have turned out to be somebody of the file. */
+    /** Returns whether a federated login is still valid. It ends once its subject is linked to a local account. */
     boolean holds(Account guest) {
         return guests.holds(guest)
                 && accounts.linked()

@@ -30,8 +30,8 @@ import org.springframework.web.client.RestClientException;
 import org.springframework.web.client.RestTemplate;
 
 /**
- * The line to an OpenID Connect provider. It is first asked when somebody wants to sign in there, so a node starts without
- * it; and never waited for long. Safe for use by many threads.
+ * A client for an OpenID Connect provider. Discovery runs on the first login, so a node can start without the provider,
+ * and all calls have short timeouts. Thread-safe.
  */
 final class IdentityProvider {
 
@@ -44,7 +44,7 @@ final class IdentityProvider {
     private final SimpleClientHttpRequestFactory requests = new SimpleClientHttpRequestFactory();
     private volatile ClientRegistration discovered;
 
-    /** It does not answer, or is not the one that the settings name. */
+    /** Thrown if the provider does not respond or reports a different issuer. */
     static final class Away extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -72,9 +72,9 @@ final class IdentityProvider {
     }
 
     /**
-     * OpenID Connect Discovery §4.
+     * Returns the cached client registration (OpenID Connect Discovery §4).
      *
-     * @throws Away until it has answered once
+     * @throws Away if discovery has not yet succeeded
      */
     ClientRegistration registration() {
         if (discovered == null) {
@@ -114,7 +114,7 @@ final class IdentityProvider {
                 .build();
     }
 
-    /** Exchanges a code for an ID token and checks that (Core §3.1.3.7); the other tokens are dropped. */
+    /** Exchanges a code for an ID token and validates it (Core §3.1.3.7). Other tokens are discarded. */
     AuthenticationManager codes() {
         RestClientAuthorizationCodeTokenResponseClient tokens = new RestClientAuthorizationCodeTokenResponseClient();
         tokens.setRestClient(RestClient.builder()
@@ -130,7 +130,7 @@ final class IdentityProvider {
         return new ProviderManager(check);
     }
 
-    /** Its keys are fetched for each log-in: one that it has withdrawn counts no more. */
+    /** Fetches the provider's keys for each login, so that withdrawn keys are rejected. */
     private JwtDecoder decoder(ClientRegistration client) {
         NimbusJwtDecoder decoder = NimbusJwtDecoder.withJwkSetUri(
                         client.getProviderDetails().getJwkSetUri())

@@ -30,18 +30,18 @@ import org.springframework.security.web.savedrequest.SavedRequest;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * A log-in that outlives its node, whose memory holds the session: the browser carries a {@link LoginTicket}. Who comes
- * with a valid one and without a session is signed in again, with a fresh session. Every way of signing in ends here,
- * and so has the same limits.
+ * Lets a login survive the loss of the node that holds its session. The browser carries a {@link LoginTicket}, and a
+ * request with a valid ticket but no session is signed in with a new session. All login methods end here, so the same
+ * limits apply to them.
  */
 public final class LastingLogin extends OncePerRequestFilter implements LogoutHandler {
 
     static final String TICKET = "chancery-login";
 
-    /** Tells the page's own program, which cannot read the ticket, that there is one. It lets nobody in. */
+    /** Signals to page scripts, which cannot read the ticket, that one exists. It grants no access. */
     public static final String SIGN = "chancery-signed-in";
 
-    /** What a person causes. Heartbeats and the connection for pushes come by themselves. */
+    /** Request types caused by the user, as opposed to heartbeats and the push connection. */
     private static final Set<String> ACTS =
             Set.of(ApplicationConstants.REQUEST_TYPE_UIDL, ApplicationConstants.REQUEST_TYPE_INIT);
 
@@ -52,7 +52,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
     private final SecurityContextRepository sessions = new DelegatingSecurityContextRepository(
             new RequestAttributeSecurityContextRepository(), new HttpSessionSecurityContextRepository());
 
-    /** @param abreast waits until this node shows what the person may have seen at another one */
+    /** @param abreast waits until this node has caught up with what the user may have seen on another node */
     LastingLogin(LoginTickets tickets, OpenLogins open, LoginJournal journal, Runnable abreast) {
         this.tickets = tickets;
         this.open = open;
@@ -93,8 +93,8 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
     }
 
     /**
-     * Only then does a session begin. An open page hears to all else that its own has ended, and asks for itself anew; and
-     * files that a proxy may keep for others come without cookies.
+     * Only page requests start a session. Any other request from an open page gets a session-expired response, so that
+     * the page reloads, and files that a proxy may cache are served without cookies.
      */
     private static boolean asksForPage(HttpServletRequest request, String kind) {
         String wanted =
@@ -112,9 +112,9 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
     }
 
     /**
-     * Somebody has just proved who they are, and their session has a fresh id. Waits for nothing.
+     * Starts a login for a newly authenticated user whose session id has been changed. Does not block.
      *
-     * @param use of the passkey with which they did
+     * @param use the passkey use, if any
      */
     void begin(SignedIn person, Optional<Use> use, HttpServletRequest request, HttpServletResponse response) {
         endShown(request);
@@ -124,7 +124,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
         makeRoom(ticket, person);
     }
 
-    /** The same for the ways besides the form: gives them a session too, and sends them where they wanted to go. */
+    /** Starts a login for methods other than the form: also creates a session and redirects to the saved URL. */
     void admit(SignedIn person, Optional<Use> use, HttpServletRequest request, HttpServletResponse response)
             throws IOException {
         String wanted = Optional.ofNullable(new HttpSessionRequestCache().getRequest(request, response))
@@ -146,7 +146,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
     private void freshSession(SignedIn person, HttpServletRequest request, HttpServletResponse response) {
         HttpSession stranger = request.getSession(false);
         if (stranger != null) {
-            stranger.invalidate(); // somebody else may know its id
+            stranger.invalidate(); // prevents session fixation
         }
         SecurityContext context = SecurityContextHolder.createEmptyContext();
         context.setAuthentication(
@@ -155,7 +155,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
         sessions.saveContext(context, request, response);
     }
 
-    /** Beside the request, which must not wait for a node that is away. */
+    /** Runs asynchronously, so that the request does not wait for an unreachable node. */
     private void makeRoom(LoginTicket ticket, SignedIn person) {
         Thread.startVirtualThread(() -> open.makeRoom(person.account().personId(), ticket.login()));
     }
@@ -164,7 +164,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
         HttpSession session = request.getSession(true);
         session.setAttribute(TICKET, ticket);
         open.hold(ticket, person.account().personId(), ClientNetwork.of(request), session);
-        // as the session's own cookie, it ends with the browser
+        // like the session cookie, it expires when the browser closes
         add(response, cookie(TICKET, tickets.sealed(ticket), request).httpOnly(true));
         add(response, cookie(SIGN, "yes", request).maxAge(tickets.limits().idle()));
     }
@@ -176,7 +176,7 @@ public final class LastingLogin extends OncePerRequestFilter implements LogoutHa
         add(response, cookie(SIGN, "", request).maxAge(0));
     }
 
-    /** The log-in that this browser had until now. */
+    /** Ends this browser's previous login. */
     private void endShown(HttpServletRequest request) {
         shown(request)
                 .flatMap(tickets::open)

@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.chancery.console.shell.OfficeTime;
 import org.chancery.engine.Logins.Entry;
 
-/** The cells in which an entry of the audit of log-ins is said, on whichever screen. */
+/** Renders a login audit entry as table cells, for use in any view. */
 record LoginCells(Component screen, Locale locale, OfficeTime time) {
 
     List<String> heads() {

@@ -23,24 +23,24 @@ import org.chancery.engine.Logins.Use;
 import org.chancery.engine.Logins.Way;
 
 /**
- * Gathers what happens at this node's doors, and has it recorded round by round. So nobody who signs in waits for a
- * quorum, and nobody who fails to can make the ledger grow faster than by one record of bounded size in five rounds: what
- * does not fit is counted, without who and from where. Safe for use by many threads.
+ * Buffers this node's login events and records them in batches. Logins therefore never wait for a quorum, and failed
+ * logins add at most one record of bounded size to the ledger every five flushes. Events that do not fit are only
+ * counted, without user or network. Thread-safe.
  */
 public final class LoginJournal {
 
     static final int ROUNDS_OF_FAILURES = 5;
 
-    /** Apart, so that made-up names do not crowd out the accounts that are attacked. */
+    /** A separate limit, so that invented names cannot displace the accounts under attack. */
     static final int LINES_OF_ACCOUNTS = 50;
 
     static final int LINES_OF_STRANGERS = 10;
     static final int MOST_WAITING = 10_000;
 
-    /** So that one account which comes and goes without end does not fill the queue for all. */
+    /** Prevents one account that signs in and out repeatedly from filling the queue. */
     private static final int MOST_OF_ONE = 100;
 
-    /** A program says its password with each call. */
+    /** API clients authenticate on every request, so they are recorded only once per interval. */
     private static final Duration PROGRAMS_VISIT = Duration.ofHours(1);
 
     private final Consumer<Report> recorder;
@@ -51,7 +51,7 @@ public final class LoginJournal {
     private final Map<Alike, Entry> counted = new LinkedHashMap<>();
     private final Tally programs = new Tally(1, PROGRAMS_VISIT, MOST_WAITING);
 
-    /** Told and not known to be recorded: it is told again as it is. */
+    /** A report that was sent but is not known to be recorded; it is resent unchanged. */
     private Optional<Report> doubtful = Optional.empty();
 
     private int rounds;
@@ -67,7 +67,7 @@ public final class LoginJournal {
         this.clock = clock;
     }
 
-    /** @param use of the passkey with which they came */
+    /** @param use the passkey use, if any */
     void came(SignedIn person, String network, UUID login, Optional<Use> use) {
         Account account = person.account();
         Entry entry = new Entry(
@@ -78,7 +78,7 @@ public final class LoginJournal {
         add(new Line(entry, use, guest));
     }
 
-    /** Once an hour for each account and network. */
+    /** Records an API login, at most once an hour per account and network. */
     synchronized void called(String person, String network) {
         Instant now = clock.instant();
         String caller = person + " " + network;
@@ -99,7 +99,9 @@ public final class LoginJournal {
                 1));
     }
 
-    /** @param person whose account was meant, empty if none: what was typed is never kept, it may be a password */
+    /**
+     * @param person the targeted account's pseudonym, or empty; the typed name is never stored, as it may be a password
+     */
     synchronized void failed(Way way, Outcome how, String person, String network) {
         countWithinBounds(new Alike(way, how, person, network));
     }
@@ -137,14 +139,14 @@ public final class LoginJournal {
         counted.put(alike, new Entry(first, alike.way(), alike.outcome(), alike.person(), alike.network(), "", times));
     }
 
-    /** Lines that this node has yet to see recorded. */
+    /** Returns the number of entries not yet known to be recorded. */
     public synchronized int waiting() {
         return waiting.size()
                 + counted.size()
                 + doubtful.map(report -> report.entries().size()).orElse(0);
     }
 
-    /** What the provider said of somebody who signed in here a moment ago. */
+    /** Returns the federated account of a user whose login is still pending on this node. */
     synchronized Optional<String> guest(String person) {
         return waiting.reversed().stream()
                 .flatMap(line -> line.guest().stream())
@@ -154,10 +156,10 @@ public final class LoginJournal {
     }
 
     /**
-     * Has one record made, if anything is due. For one thread at a time.
+     * Writes one record if any entries are due. Must not be called concurrently.
      *
-     * @param last whether the node stops, so that failures are due too
-     * @throws EngineException if it was not; nothing is lost, the next round tries again
+     * @param last whether the node is stopping, in which case failures are also due
+     * @throws EngineException if recording fails; nothing is lost, and the next flush retries
      */
     void round(boolean last) {
         due(last).ifPresent(report -> {

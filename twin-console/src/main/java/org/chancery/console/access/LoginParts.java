@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
-/** What all ways of signing in share. */
+/** Beans shared by all login methods. */
 @Configuration(proxyBeanMethods = false)
 class LoginParts {
 
@@ -40,7 +40,7 @@ class LoginParts {
         return journal;
     }
 
-    /** Guests stand in no file from which the list of staff could know them. Both acts may be repeated. */
+    /** Also enrols federated users as staff, as they are not in the accounts file. Both commands are idempotent. */
     private static void record(Logins.Report report, Workplace workplace) {
         workplace.logins().note(report);
         if (!report.guests().isEmpty()) {
@@ -52,7 +52,7 @@ class LoginParts {
         }
     }
 
-    /** No screen fails for want of a name. */
+    /** Ignores errors, so that no view fails because a name is unavailable. */
     private static Optional<String> guest(Logins logins, String person) {
         try {
             return logins.guest(person);
@@ -81,7 +81,7 @@ class LoginParts {
                 environment.acceptsProfiles(Profiles.of("demo")));
     }
 
-    /** Without its database a node goes by what the others told it, and shows nothing but why it cannot serve. */
+    /** Without its database, a node relies on revocations from its peers. It then serves only an error page. */
     private static boolean hasEnded(Logins logins, LoginTicket ticket) {
         try {
             return logins.hasEnded(ticket.login().toString())

@@ -10,13 +10,13 @@ import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node does about log-ins unasked: has its journal recorded, and closes sessions that are over. */
+/** Periodically flushes the login audit buffer and closes expired sessions. */
 final class LoginRounds implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LoginRounds.class);
     private static final Duration SWEEP = Duration.ofSeconds(5);
 
-    /** A node that stops does not wait for a quorum that is gone. */
+    /** Prevents shutdown from blocking when there is no quorum. */
     private static final Duration LAST_ROUND = Duration.ofSeconds(2);
 
     private final LoginJournal journal;
@@ -45,7 +45,7 @@ final class LoginRounds implements AutoCloseable {
                 LOG.warn("Logins cannot be recorded at present ({}); buffering them in memory", refusal.code());
             }
             complained = true;
-        } catch (RuntimeException e) { // or no further round would follow
+        } catch (RuntimeException e) { // an exception would cancel later runs
             LOG.error("Failed to record logins; will retry", e);
         }
     }
@@ -53,7 +53,7 @@ final class LoginRounds implements AutoCloseable {
     private static void sweep(OpenLogins open) {
         try {
             open.sweep();
-        } catch (RuntimeException e) { // likewise
+        } catch (RuntimeException e) { // an exception would cancel later runs
             LOG.error("Failed to close expired sessions; will retry", e);
         }
     }

@@ -12,14 +12,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What an operator may set about signing in, all under {@code chancery.login.*} and alike on all nodes. How long a session
- * lasts without an act is {@code server.servlet.session.timeout}.
+ * Login settings, under {@code chancery.login.*}. They must be the same on all nodes. The idle timeout is
+ * {@code server.servlet.session.timeout}.
  *
- * @param longest how long a session lasts at most, however busy its person is; default 12 hours
- * @param atOnce sessions of one person on all nodes together; one more ends the one that was used longest ago; 0 for no
- *     limit; default 5, and none in the demo, whose accounts everybody shares
- * @param recordEach how often a node has the ledger record who signed in; failures every fifth time; default a minute
- * @param provider an identity provider beside the accounts; default none
+ * @param longest maximum session lifetime regardless of activity; default 12 hours
+ * @param atOnce maximum sessions per user across all nodes; a further login ends the least recently used; 0 means no
+ *     limit; default 5, unlimited in the demo, whose accounts are shared
+ * @param recordEach interval for recording logins in the ledger; failures are recorded every fifth time; default one
+ *     minute
+ * @param provider an identity provider in addition to local accounts; default none
  */
 @ConfigurationProperties("chancery.login")
 public record LoginSettings(
@@ -37,13 +38,13 @@ public record LoginSettings(
     /**
      * An OpenID Connect provider.
      *
-     * @param issuer exactly as its tokens name it; there is no provider if it is empty, which is the default
-     * @param clientId under which it knows this installation
-     * @param clientSecretFile file whose first line is the client's secret; default none, for a public client
-     * @param name what people call it, for the log-in page; default the issuer's host
-     * @param singleSignOn whether somebody who is signed in there is let in without being asked again; default false, or
-     *     signing out at a counter would keep nobody out
-     * @param grants who is what here; default nobody is anything
+     * @param issuer the issuer exactly as in its tokens; if empty (the default), no provider is used
+     * @param clientId this installation's client id
+     * @param clientSecretFile file whose first line is the client secret; default none, for a public client
+     * @param name display name on the login page; default the issuer's host
+     * @param singleSignOn whether a session at the provider is accepted without reauthentication; default false, since
+     *     signing out at a shared counter would otherwise have no effect
+     * @param grants mappings from claims to permissions; default none
      */
     public record Provider(
             @DefaultValue("") String issuer,
@@ -55,7 +56,7 @@ public record LoginSettings(
 
         public Provider {
             clientSecretFile =
-                    clientSecretFile == null ? Path.of("") : clientSecretFile; // an empty text binds to nothing
+                    clientSecretFile == null ? Path.of("") : clientSecretFile; // an empty string binds to null
             grants = List.copyOf(grants);
             if (!issuer.isEmpty()) {
                 require(isSafe(issuer), "provider.issuer must be an https or localhost URL");
@@ -77,12 +78,13 @@ public record LoginSettings(
     }
 
     /**
-     * What one claim of the provider means here.
+     * Maps a provider claim to local permissions.
      *
-     * @param when {@code realm:ROLE} (in {@code realm_access.roles}), {@code client:ROLE} (in {@code resource_access} of
-     *     this client), {@code group:GROUP} (in {@code groups}), or {@code otherwise}: for whom no other grant holds
-     * @param organisation for which they act; may be left to another grant of the same person
-     * @param groups whose tasks they may take
+     * @param when {@code realm:ROLE} (in {@code realm_access.roles}), {@code client:ROLE} (in this client's
+     *     {@code resource_access}), {@code group:GROUP} (in {@code groups}), or {@code otherwise} for users who match
+     *     no other grant
+     * @param organisation the user's organisation; may come from another of the user's grants
+     * @param groups candidate groups whose tasks the user may claim
      */
     public record Grant(
             String when,

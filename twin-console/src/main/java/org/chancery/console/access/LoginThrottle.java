@@ -9,17 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Counts attempts to sign in that did not succeed within {@link #WINDOW}, so that guessing is slow and yet nobody locks
- * others out:
+ * Limits failed login attempts within {@link #WINDOW}, to slow down guessing without letting attackers lock users out:
  *
  * <ul>
- *   <li>a name from one network may fail {@link #TRIES} times, and a name from everywhere {@link #NAME_TRIES};
- *   <li>a network may fail {@link #NETWORK_TRIES} times, with whatever names.
+ *   <li>a name may fail {@link #TRIES} times from one network and {@link #NAME_TRIES} times in total;
+ *   <li>a network may fail {@link #NETWORK_TRIES} times across all names.
  * </ul>
- *
- * Somebody who signed in from a network before is held to the first alone there: strangers elsewhere, or at the same
- * address, do not count against them. Names that do not exist are counted alike, so that no answer tells which exist.
- * Safe for use by many threads.
+ * On a network from which a user has signed in before, only the first limit applies, so failures elsewhere or under
+ * other names do not affect them. Unknown names are counted in the same way, so responses do not reveal which names
+ * exist. Thread-safe.
  */
 public final class LoginThrottle {
 
@@ -28,7 +26,7 @@ public final class LoginThrottle {
     static final int NETWORK_TRIES = 40;
     static final Duration WINDOW = Duration.ofMinutes(5);
 
-    /** So that made-up names and addresses cannot fill the memory. */
+    /** Bounds the memory that invented names and addresses can consume. */
     private static final int KEYS = 10_000;
 
     private final Clock clock;
@@ -37,14 +35,14 @@ public final class LoginThrottle {
     private final Tally names;
     private final Tally networks;
 
-    /** Names with networks from which they signed in; the latest last. */
+    /** Name and network pairs with a successful login, most recent last. */
     private final Map<String, Boolean> known = new LinkedHashMap<>();
 
     public LoginThrottle(Clock clock) {
         this(clock, KEYS);
     }
 
-    /** @param keys how many names, networks and pairs of both are remembered at most, each */
+    /** @param keys maximum number of tracked names, networks and pairs, each */
     LoginThrottle(Clock clock, int keys) {
         this.clock = clock;
         this.keys = keys;
@@ -53,7 +51,7 @@ public final class LoginThrottle {
         this.networks = new Tally(NETWORK_TRIES, WINDOW, keys);
     }
 
-    /** What failed too often. */
+    /** The limit that was exceeded. */
     enum Scope {
         /** This name from this network. */
         HERE,
@@ -63,21 +61,21 @@ public final class LoginThrottle {
         NETWORK
     }
 
-    /** @param left how long until the next attempt is admitted */
+    /** @param left time until the next attempt is allowed */
     record Block(Scope scope, Duration left) {
 
-        /** Whole minutes, at least one. */
+        /** Rounds up to whole minutes, at least one. */
         long minutes() {
             return Math.max(1, left.plusMinutes(1).minusNanos(1).toMinutes());
         }
 
-        /** Whole seconds, at least one. */
+        /** Rounds up to whole seconds, at least one. */
         long seconds() {
             return Math.max(1, left.plusSeconds(1).minusNanos(1).toSeconds());
         }
     }
 
-    /** Whether an attempt would be refused; counts nothing. */
+    /** Returns the block that would reject an attempt, without counting one. */
     synchronized Optional<Block> block(String username, String network) {
         Instant now = clock.instant();
         String name = name(username);
@@ -90,7 +88,7 @@ public final class LoginThrottle {
                 .or(() -> networks.wait(network, now).map(left -> new Block(Scope.NETWORK, left)));
     }
 
-    /** Counts an attempt that is about to be made, unless it is refused. */
+    /** Counts an attempt before it is made, or returns the block that rejects it. */
     synchronized Optional<Block> admit(String username, String network) {
         Optional<Block> refused = block(username, network);
         if (refused.isEmpty()) {
@@ -104,8 +102,8 @@ public final class LoginThrottle {
     }
 
     /**
-     * Takes the attempt back. Earlier ones stay counted for the name and the network: else whoever has one account
-     * could go on guessing at others by signing in now and then.
+     * Removes the successful attempt from the counts. Earlier failures still count for the name and the network;
+     * otherwise an attacker could reset the limits by signing in to their own account.
      */
     synchronized void succeeded(String username, String network) {
         String name = name(username);
@@ -113,20 +111,20 @@ public final class LoginThrottle {
         here.forget(pair);
         names.takeBack(name);
         networks.takeBack(network);
-        known.remove(pair); // to stand last
+        known.remove(pair); // move to the end
         known.put(pair, true);
         if (known.size() > keys) {
             known.remove(known.keySet().iterator().next());
         }
     }
 
-    /** Whether this name signed in from this network since the start. */
+    /** Returns whether this name has signed in from this network since start-up. */
     synchronized boolean knows(String username, String network) {
         return known.containsKey(pair(name(username), network));
     }
 
     private static String pair(String name, String network) {
-        return network + ' ' + name; // a network has no space
+        return network + ' ' + name; // a network never contains a space
     }
 
     private static String name(String username) {

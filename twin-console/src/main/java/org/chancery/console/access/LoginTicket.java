@@ -22,15 +22,15 @@ import org.chancery.ledger.LedgerException;
  */
 record LoginTicket(UUID login, String username, String account, Instant active, Instant began, Way way, String guest) {
 
-    /** Stands where parts of records have their record's id, so that neither passes for the other. */
+    /** Used in place of a record id when encrypting, so that tickets and record parts are not interchangeable. */
     private static final UUID PLACE = UUID.nameUUIDFromBytes("chancery log-in".getBytes(StandardCharsets.UTF_8));
 
-    /** What of its account it rested on. */
+    /** Returns the digest of the account's credentials at login time. */
     String basis() {
         return account.split(" ")[0];
     }
 
-    /** The id of the one with which it began. */
+    /** Returns the id of the passkey used to sign in, if any. */
     Optional<String> passkey() {
         return Arrays.stream(account.split(" ")).skip(1).findFirst();
     }
@@ -50,7 +50,7 @@ record LoginTicket(UUID login, String username, String account, Instant active, 
                 .encodeToString(cipher.seal(PLACE, text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Whether only those who are nodes now can have made it. */
+    /** Returns whether the ticket uses the newest group key, which only current nodes have. */
     static boolean isNewest(GroupCipher cipher, String sealed) {
         try {
             return cipher.isNewest(Base64.getUrlDecoder().decode(sealed));
@@ -59,7 +59,7 @@ record LoginTicket(UUID login, String username, String account, Instant active, 
         }
     }
 
-    /** Empty if this group never sealed it so. */
+    /** Decrypts a ticket. Returns empty if it was not encrypted by this group. */
     static Optional<LoginTicket> open(GroupCipher cipher, String sealed) {
         try {
             String text = new String(cipher.open(PLACE, Base64.getUrlDecoder().decode(sealed)), StandardCharsets.UTF_8);

@@ -8,17 +8,17 @@ import java.util.UUID;
 import org.chancery.ledger.GroupCipher;
 
 /**
- * Issues tickets to who is signed in, and says whom one still lets in: nobody who could not sign in with the password of
- * then. It ends with the account, with its password or passkey, with the log-in, when the person did nothing for as long as a session
- * lasts, and after the longest that one may. Of a {@linkplain Guests guest} it holds the account itself, and ends when the
- * provider's settings change.
+ * Issues and validates login tickets. A ticket is valid only while the original credentials would still work. It
+ * becomes invalid when its account, password or passkey changes or is removed, on logout, after the idle timeout and
+ * after the maximum lifetime. The ticket of a {@linkplain Guests federated user} contains the account and becomes
+ * invalid when the provider settings change.
  */
 final class LoginTickets {
 
-    /** So often a ticket is renewed, and so exactly it tells when its person last did something. */
+    /** The renewal interval, which is also the precision of the last activity time. */
     static final Duration RENEWAL = Duration.ofMinutes(1);
 
-    /** Clocks of nodes differ a little. */
+    /** Tolerance for clock differences between nodes. */
     private static final Duration AHEAD = Duration.ofMinutes(1);
 
     private final GroupCipher cipher;
@@ -30,8 +30,8 @@ final class LoginTickets {
     private final boolean demo;
 
     /**
-     * @param idle how long a session lasts without an act
-     * @param longest how long it lasts with them
+     * @param idle the idle timeout
+     * @param longest the maximum lifetime of an active session
      */
     record Limits(Duration idle, Duration longest) {}
 
@@ -62,9 +62,9 @@ final class LoginTickets {
     }
 
     /**
-     * For a person who has just signed in.
+     * Issues a ticket for a user who has just signed in.
      *
-     * @param passkey the id of the one with which they did
+     * @param passkey the id of the passkey used, if any
      */
     LoginTicket issue(SignedIn person, Optional<String> passkey) {
         Account account = person.account();
@@ -74,7 +74,7 @@ final class LoginTickets {
         return new LoginTicket(UUID.randomUUID(), account.username(), basis, now, now, person.way(), guest);
     }
 
-    /** For one who has just done something. */
+    /** Returns a copy whose last activity time is now. */
     LoginTicket renewed(LoginTicket last) {
         return new LoginTicket(
                 last.login(), last.username(), last.account(), clock.instant(), last.began(), last.way(), last.guest());
@@ -88,12 +88,12 @@ final class LoginTickets {
         return LoginTicket.open(cipher, sealed);
     }
 
-    /** One that lets somebody in: a node that was removed since could have made an older one. */
+    /** Decrypts a ticket for authentication. Older keys are rejected, since a removed node may hold them. */
     Optional<LoginTicket> openNewest(String sealed) {
         return LoginTicket.isNewest(cipher, sealed) ? open(sealed) : Optional.empty();
     }
 
-    /** @return whether that is news here */
+    /** @return whether the login was not already revoked on this node */
     boolean end(UUID login) {
         return ended.end(login);
     }
@@ -102,12 +102,12 @@ final class LoginTickets {
         return ended.has(login);
     }
 
-    /** Whether the session that holds it must go, though heartbeats of an open page may have kept it alive. */
+    /** Returns whether the ticket's session must be closed, even if page heartbeats have kept it alive. */
     boolean isOver(LoginTicket ticket) {
         return ended(ticket.login()) || isOld(ticket, limits.idle().plus(RENEWAL));
     }
 
-    /** Whether the ledger tells of an end that this node did not hear of. Asked only when a renewal is due. */
+    /** Checks the ledger for a revocation that this node missed, but only when a renewal is due. */
     boolean endedUnheard(LoginTicket ticket) {
         return ticket.active().plus(RENEWAL).isBefore(clock.instant()) && ended.hasOnRecord(ticket);
     }
@@ -117,7 +117,7 @@ final class LoginTickets {
         return !ticket.active().isAfter(now.minus(idle)) || !ticket.began().isAfter(now.minus(limits.longest()));
     }
 
-    /** Whom the ticket lets in now. */
+    /** Returns the ticket's account if the ticket is currently valid. */
     Optional<Account> account(LoginTicket ticket) {
         boolean timely = !isOld(ticket, limits.idle())
                 && ticket.active().isBefore(clock.instant().plus(AHEAD));
@@ -126,19 +126,19 @@ final class LoginTickets {
                 : Optional.empty();
     }
 
-    /** Whose it is, valid or not; empty if there is no such account any more. */
+    /** Returns the ticket's account regardless of validity, or empty if it no longer exists. */
     Optional<Account> named(LoginTicket ticket) {
         return ticket.guest().isEmpty()
                 ? accounts.byName(ticket.username())
                 : Optional.of(Guests.read(ticket.guest())).filter(identities::holds);
     }
 
-    /** Whether what was given to an account on this basis still lets it in. */
+    /** Returns whether a ticket or passkey issued with this stamp is still valid for the account. */
     boolean restsOn(Account account, String basis) {
         return (demo || !account.demo()) && basis(account).equals(basis);
     }
 
-    /** A log-in of the demo, where the published password is let in, is none anywhere else. */
+    /** Includes the demo flag, so that logins with the public demo password are invalid outside demo mode. */
     String basis(Account account) {
         return Fingerprint.of((demo ? "demo " : "") + account.passwordHash());
     }

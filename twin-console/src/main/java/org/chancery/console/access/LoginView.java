@@ -30,7 +30,7 @@ import org.chancery.engine.Actor.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.Profiles;
 
-/** Sign in; in the demo profile with the list of people one may be. */
+/** The login page. Under the demo profile it also lists the demo users. */
 @Route(value = "login", layout = PublicLayout.class)
 @AnonymousAllowed
 public class LoginView extends Screen implements BeforeEnterObserver {
@@ -41,7 +41,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
     private final Div trouble = new Div();
     private final transient Passkeys passkeys;
 
-    /** Why another way than the form let nobody in. */
+    /** The reason why a passkey or identity provider login failed. */
     enum Trouble {
         PASSKEY_NOT_SHOWN,
         PASSKEY_REFUSED,
@@ -72,7 +72,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
         }
     }
 
-    /** Sends a browser back here. */
+    /** Redirects the browser to the login page with an error. */
     static void tell(Trouble why, HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.sendRedirect(request.getContextPath() + "/login?trouble=" + why);
     }
@@ -103,7 +103,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
         HttpServletRequest request = VaadinServletRequest.getCurrent();
         PasskeyChallenge asked = passkeys.challenge(request);
         request.getSession().setAttribute(PasskeyLogin.CHALLENGE, asked);
-        // it answers only if it fails: the session that an answer would go to ends with the log-in
+        // responds only on failure: a successful login ends the session that would get the response
         getElement()
                 .executeJs(
                         "return " + OwnPasskeys.SCRIPT
@@ -112,7 +112,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
                 .then(never -> {}, failure -> show(Trouble.PASSKEY_NOT_SHOWN));
     }
 
-    /** Whoever used this tab has left it. */
+    /** Clears the unsaved input of the tab's previous user. */
     @Override
     protected void onAttach(AttachEvent attached) {
         TypedInput.forgetOthers(attached.getUI());
@@ -132,7 +132,7 @@ public class LoginView extends Screen implements BeforeEnterObserver {
         }
     }
 
-    /** Anybody can write the address, so only what the throttle could have said is repeated. */
+    /** The URL can be forged, so only values that the throttle could have produced are displayed. */
     private String locked(Map<String, List<String>> parameters) {
         long longest = LoginThrottle.WINDOW.toMinutes();
         String given = parameters.getOrDefault("minutes", List.of("")).getFirst();

@@ -27,7 +27,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Logins;
 
-/** Who signed in and who failed to, newest first. The address holds whose, whether failures alone, and the page. */
+/** Lists successful and failed logins, newest first. The user, the failure filter and the page are in the URL. */
 @Route("sign-ins")
 @RolesAllowed({"AUDITOR", "ADMINISTRATOR"})
 public class LoginsView extends Screen implements BeforeEnterObserver {
@@ -42,7 +42,7 @@ public class LoginsView extends Screen implements BeforeEnterObserver {
     private final transient LoginCells cells;
     private final Div list = new Div();
 
-    /** @param person empty for everybody */
+    /** @param person empty for all users */
     private record Asked(String person, boolean failures, int page) {
 
         static Asked by(QueryParameters address) {
@@ -113,7 +113,7 @@ public class LoginsView extends Screen implements BeforeEnterObserver {
 
     private void show(Asked asked) {
         Optional<String> person = Optional.of(asked.person()).filter(one -> !one.isEmpty());
-        // one more than shown tells whether there is a next page
+        // fetch one extra row to detect a next page
         List<Logins.Seen> found =
                 logins.entries(SignedIn.actor(), person, asked.failures(), asked.page() * PAGE, PAGE + 1);
         if (found.isEmpty()) {

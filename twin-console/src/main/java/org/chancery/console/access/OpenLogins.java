@@ -19,8 +19,8 @@ import org.chancery.engine.Logins.Way;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Who has which sessions. Each node knows its own and asks the others, so it works without a quorum; the sessions of a
- * node that is away are missing until their browsers come to another one. Safe for use by many threads.
+ * Tracks users' sessions across the cluster. Each node tracks its own and queries its peers, so no quorum is needed.
+ * The sessions of an unreachable node are missing until their browsers reach another node. Thread-safe.
  */
 public final class OpenLogins {
 
@@ -28,7 +28,7 @@ public final class OpenLogins {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** By the container's id: one log-in has several sessions if its cookie was copied. */
+    /** Keyed by HTTP session id: a login has several sessions if its cookie was copied. */
     private final Map<String, Held> here = new ConcurrentHashMap<>();
 
     private final LoginTickets tickets;
@@ -37,8 +37,8 @@ public final class OpenLogins {
     private final int atOnce;
 
     /**
-     * @param active to the minute
-     * @param passkey the id of the one with which it began, or empty
+     * @param active time of the last activity, to the minute
+     * @param passkey the id of the passkey used to sign in, or empty
      */
     record Open(UUID login, String person, Way way, String network, Instant began, Instant active, String passkey) {
 
@@ -70,12 +70,12 @@ public final class OpenLogins {
         return atOnce;
     }
 
-    /** A ticket was handed out. */
+    /** Registers the session for which a ticket was issued. */
     void hold(LoginTicket ticket, String person, String network, HttpSession session) {
         here.put(session.getId(), new Held(Open.of(ticket, person, network), ticket, session));
     }
 
-    /** On all nodes that answer; the one that was used last comes first. May wait for two seconds. */
+    /** Returns the user's sessions on all reachable nodes, most recently used first. May block for two seconds. */
     List<Open> of(String person) {
         Stream<Open> elsewhere = others.ask(TOPIC, person.getBytes(StandardCharsets.UTF_8), PATIENCE).stream()
                 .flatMap(answer -> answer.join().stream())
@@ -94,7 +94,7 @@ public final class OpenLogins {
                 .map(Held::open);
     }
 
-    /** Ends what this person has too many of, now that they have this one. */
+    /** Ends the user's least recently used sessions beyond the limit, sparing the given one. */
     void makeRoom(String person, UUID newest) {
         if (atOnce > 0) {
             of(person).stream()
@@ -104,17 +104,17 @@ public final class OpenLogins {
         }
     }
 
-    /** On all nodes; its next request is refused. */
+    /** Ends the login on all nodes, so that its next request is rejected. */
     void end(Open session, Outcome how) {
         if (tickets.end(session.login())) {
             journal.ended(session, how);
         }
     }
 
-    /** Closes the sessions that are over, whose open pages would go on being told of news until they asked something. */
+    /** Closes expired sessions, whose pages would otherwise receive push updates until their next request. */
     void sweep() {
         here.forEach((id, held) -> {
-            // a session that has another id by now was signed in to anew, and is held under that one
+            // a changed id means a new login, which is registered under the new id
             if (tickets.isOver(held.ticket())
                     && here.remove(id, held)
                     && id.equals(held.session().getId())) {
@@ -127,7 +127,7 @@ public final class OpenLogins {
         try {
             session.invalidate();
         } catch (IllegalStateException closedAlready) {
-            // by its own last request, or by the sweep
+            // already invalidated by its last request or by the sweep
         }
     }
 }

@@ -19,9 +19,8 @@ import org.springframework.security.web.authentication.AnonymousAuthenticationFi
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * The way in for an operator's programs. Anybody may ask whether the node is well, as probes do, and hears no more than
- * that. Figures, and the reasons, are for whoever shows the {@link OperatorToken}: not for whoever comes from this machine,
- * since a proxy on it would bring the whole world.
+ * Secures the actuator endpoints. The bare health status is public, for probes. Metrics and health details require the
+ * {@link OperatorToken}; a loopback address is not enough, because a local proxy would expose them to everyone.
  */
 @Configuration(proxyBeanMethods = false)
 public class OperatorAccess {
@@ -51,7 +50,7 @@ public class OperatorAccess {
                 .build();
     }
 
-    /** Lets in who shows the token; whoever shows another one is treated as who shows none. */
+    /** Authenticates requests that carry the token. A wrong token is treated as no token. */
     private static final class Showing extends OncePerRequestFilter {
 
         private final OperatorToken token;

@@ -10,7 +10,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/** What an operator's programs show in order to read figures and the reasons behind the health of a node. */
+/** The bearer token with which monitoring tools read a node's metrics and health details. */
 public final class OperatorToken {
 
     private static final int BYTES = 32;
@@ -22,7 +22,7 @@ public final class OperatorToken {
         this.token = token;
     }
 
-    /** The file cannot be read or made, or holds no token. */
+    /** Thrown if the file cannot be read or created, or contains no token. */
     public static final class Unusable extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -36,8 +36,8 @@ public final class OperatorToken {
     /**
      * Reads a token from the first line of a file.
      *
-     * @param made whether to make the file, for its owner alone, if there is none
-     * @throws Unusable if there is no token of 20 characters or more
+     * @param made whether to create an owner-only file if it is missing
+     * @throws Unusable if there is no token of at least 20 characters
      */
     public static OperatorToken in(Path file, boolean made) {
         try {
@@ -68,7 +68,7 @@ public final class OperatorToken {
         Files.writeString(file, Base64.getUrlEncoder().withoutPadding().encodeToString(secret) + "\n");
     }
 
-    /** Takes the same time whatever was shown. */
+    /** Compares in constant time. */
     boolean is(String shown) {
         return MessageDigest.isEqual(token, shown.getBytes(StandardCharsets.UTF_8));
     }

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The consoles of a cluster's other nodes; none for a node that is alone. They need no quorum to talk.
+ * Sends requests to the consoles of the other cluster nodes, if any. No quorum is needed.
  *
- * @param names of all members, this one too
+ * @param names the names of all members, including this node
  */
 record OtherNodes(Optional<Members> members, Supplier<List<String>> names) {
 
@@ -24,7 +24,7 @@ record OtherNodes(Optional<Members> members, Supplier<List<String>> names) {
         members.ifPresent(others -> others.answer(topic, answerer));
     }
 
-    /** Asks all at once, and returns at once. The answer of a node that is away is empty. */
+    /** Sends a request to all peers in parallel, without blocking. An unreachable peer yields an empty result. */
     List<CompletableFuture<Optional<byte[]>>> ask(String topic, byte[] question, Duration patience) {
         return members.stream()
                 .flatMap(others -> names.get().stream()

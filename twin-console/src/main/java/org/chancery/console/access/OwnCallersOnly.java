@@ -15,9 +15,9 @@ import org.springframework.http.MediaType;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Refuses requests to the API for machines which another site made a browser send (Fetch Metadata, Origin: 403), and
- * writes in any type but JSON, which are those that a browser sends to other sites without asking first (415). What
- * anyone may read may be linked to from anywhere. Programs send neither {@code Origin} nor {@code Sec-Fetch-Site}.
+ * Protects the API against cross-site request forgery. Rejects cross-site browser requests (Fetch Metadata, Origin)
+ * with 403, and non-JSON writes, which browsers send without a preflight, with 415. Public resources may be linked from
+ * any site. API clients send neither {@code Origin} nor {@code Sec-Fetch-Site}.
  */
 final class OwnCallersOnly extends OncePerRequestFilter {
 
@@ -25,14 +25,14 @@ final class OwnCallersOnly extends OncePerRequestFilter {
     private static final Set<String> WRITES = Set.of("POST", "PUT", "PATCH");
     private static final String DEPLOYMENT = "/engine-rest/deployment/create";
 
-    /** Has no body, and Camunda's client for JavaScript names no type for it. */
+    /** Has no body, and Camunda's JavaScript client sends no content type for it. */
     private static final Pattern UNLOCK =
             Pattern.compile("/engine-rest(/engine/[a-z0-9]+)?/external-task/[^/]+/unlock");
 
-    /** Only reads, and its protocol has types of its own. */
+    /** Read-only, and the protocol defines its own content types. */
     private static final Pattern SPARQL = Pattern.compile("/sparql/?");
 
-    /** What anyone may read and nothing of it depends on who asks, so that other sites may link to it. */
+    /** Public resources that do not depend on the caller, so other sites may link to them. */
     private static final Pattern PUBLIC = Pattern.compile("/api/(ledger/status|receipts/[^/]+(/later)?)");
 
     private final Texts texts;
@@ -69,17 +69,17 @@ final class OwnCallersOnly extends OncePerRequestFilter {
         return (site != null && !OWN_SITES.contains(site)) || (origin != null && !isOwn(origin, request));
     }
 
-    /** The scheme is not compared: a proxy in front may end TLS. It must hand on the {@code Host} it was given. */
+    /** Ignores the scheme, because a proxy may terminate TLS. The proxy must preserve the {@code Host} header. */
     private static boolean isOwn(String origin, HttpServletRequest request) {
         try {
-            String authority = new URI(origin).getRawAuthority(); // none in the origin 'null'
+            String authority = new URI(origin).getRawAuthority(); // the origin 'null' has no authority
             return authority != null && authority.equalsIgnoreCase(request.getHeader("Host"));
         } catch (URISyntaxException e) {
             return false;
         }
     }
 
-    /** A browser sends a DELETE elsewhere only after asking, so one without a body needs no type. */
+    /** A cross-site DELETE requires a preflight, so one without a body needs no content type. */
     private static boolean hasAllowedType(HttpServletRequest request) {
         String given = request.getContentType();
         boolean typed = WRITES.contains(request.getMethod()) || ("DELETE".equals(request.getMethod()) && given != null);

@@ -19,10 +19,13 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Logins;
 import org.chancery.engine.Logins.Passkey;
 
-/** A person's passkeys. A new one takes the password again, or whoever finds a screen unlocked could keep the account. */
+/**
+ * Manages the user's passkeys. Adding one requires the password, so that an unlocked screen is not enough to gain
+ * lasting access.
+ */
 class OwnPasskeys extends Section {
 
-    /** The browser's part. */
+    /** Loads the client-side script. */
     static final String SCRIPT = "import(new URL('console/passkeys.js', document.baseURI))";
 
     private static final long serialVersionUID = 1;
@@ -89,7 +92,7 @@ class OwnPasskeys extends Section {
         return rows;
     }
 
-    /** The name is checked before the device makes a key that it would keep in vain. */
+    /** Validates the name first, so that the device does not create a key that is never used. */
     private void begin() {
         String wanted = name.value();
         String said = password.value();
@@ -132,7 +135,7 @@ class OwnPasskeys extends Section {
     private void remove(Passkey passkey) {
         change(() -> {
             if (passkeys.remove(person, passkey).stream().anyMatch(OwnSessions::isThis)) {
-                getUI().ifPresent(ui -> ui.getPage().reload()); // which leads to the log-in
+                getUI().ifPresent(ui -> ui.getPage().reload()); // redirects to the login page
             }
             return new Notice(
                     Notice.Kind.DONE, getTranslation("passkeys.removed"), getTranslation("passkeys.removed.text"));

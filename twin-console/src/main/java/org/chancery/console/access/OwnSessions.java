@@ -16,7 +16,7 @@ import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.Rows;
 import org.chancery.engine.Logins.Outcome;
 
-/** Where a person is signed in, and the way to end all but this one. */
+/** Lists the user's sessions and lets the user end all but the current one. */
 class OwnSessions extends Section {
 
     private static final long serialVersionUID = 1;
@@ -99,6 +99,6 @@ class OwnSessions extends Section {
                 Notice.Kind.DONE,
                 getTranslation("sessions.ended", others.size()),
                 getTranslation("sessions.ended.text")));
-        told.getElement().callJsFunction("focus"); // the button that had it is gone
+        told.getElement().callJsFunction("focus"); // the focused button was removed
     }
 }

@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.springframework.http.HttpHeaders;
 
 /**
- * What a browser is asked to have signed, once.
+ * A single-use WebAuthn challenge.
  *
  * @param value 32 random bytes in base64url
- * @param origin at which the browser knows this node; a proxy must hand on the {@code Host} that it was given
- * @param site the host alone, to which passkeys are bound
+ * @param origin this node's origin as seen by the browser; a proxy must preserve the {@code Host} header
+ * @param site the host name, to which passkeys are bound
  */
 record PasskeyChallenge(String value, String origin, String site, Instant until) {
 

@@ -24,12 +24,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The two checks of Web Authentication Level 3: §7.1 of a new credential, §7.2 of one that is shown. The person must have
- * unlocked their device; who made the device is not asked.
+ * Verifies registrations (§7.1) and assertions (§7.2) according to Web Authentication Level 3. User verification is
+ * required; the authenticator's manufacturer is not checked.
  */
 final class PasskeyChecks {
 
-    /** ES256, EdDSA and RS256, as COSE numbers them. */
+    /** COSE identifiers of ES256, EdDSA and RS256. */
     static final List<Integer> ALGORITHMS = List.of(-7, -8, -257);
 
     private static final Logger LOG = LoggerFactory.getLogger(PasskeyChecks.class);
@@ -38,13 +38,13 @@ final class PasskeyChecks {
     private final WebAuthnManager checks = WebAuthnManager.createNonStrictWebAuthnManager(converter);
 
     /**
-     * A credential that passed; both in base64url.
+     * A verified credential; both components are base64url.
      *
-     * @param attestation holds its public key
+     * @param attestation contains the public key
      */
     record Made(String id, String attestation) {}
 
-    /** What a browser shows, not checked yet. */
+    /** A parsed assertion that has not been verified yet. */
     record Shown(String id, AuthenticationData data) {}
 
     /** @param answer the browser's {@code RegistrationResponseJSON} */
@@ -73,9 +73,9 @@ final class PasskeyChecks {
     }
 
     /**
-     * @param handle by which its device knows the person
-     * @param count its signature counter when it was last seen
-     * @return its counter now, if it proves to be that credential
+     * @param handle the expected user handle
+     * @param count the last known signature counter
+     * @return the new counter, if the assertion is valid for the credential
      */
     Optional<Long> proven(PasskeyChallenge asked, Shown shown, Made known, byte[] handle, long count) {
         if (!Arrays.equals(handle, shown.data().getUserHandle())) {
@@ -100,7 +100,7 @@ final class PasskeyChecks {
                 .build();
     }
 
-    /** Strangers write what is checked, and the library's readers fail in more ways than it declares. */
+    /** Catches all runtime exceptions: the input is untrusted, and the library's parsers throw undeclared ones. */
     private static <T> Optional<T> passing(Supplier<T> check) {
         try {
             return Optional.of(check.get());

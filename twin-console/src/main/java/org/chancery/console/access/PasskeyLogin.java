@@ -15,8 +15,8 @@ import org.springframework.web.filter.OncePerRequestFilter;
 import org.springframework.web.util.WebUtils;
 
 /**
- * Takes the answer to the challenge that the log-in page left in the session. That challenge is what keeps other sites
- * from signing a browser in, so it needs no further token.
+ * Verifies the response to the challenge that the login page stored in the session. The challenge prevents login CSRF,
+ * so no further token is needed.
  */
 final class PasskeyLogin extends OncePerRequestFilter {
 

@@ -15,9 +15,9 @@ import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Passkeys of the accounts in the file, which every node knows through the engine. One holds at the host at which it was
- * made, and until the account's password changes: whoever stole that could have added one. Guests have theirs at their
- * provider, which must be able to shut them out. Safe for use by many threads.
+ * Manages the passkeys of local accounts, which the engine replicates to all nodes. A passkey is valid only for the
+ * host where it was created, and only until the password changes, since an attacker with the old password could have
+ * added it. Federated users register passkeys at their provider, which must be able to lock them out. Thread-safe.
  */
 public final class Passkeys {
 
@@ -29,17 +29,17 @@ public final class Passkeys {
     private final OpenLogins open;
     private final Clock clock;
 
-    /** Made when first needed, so that the console is ready sooner. */
+    /** Created lazily, so that the console starts faster. */
     private final SingletonSupplier<PasskeyChecks> checks = SingletonSupplier.of(PasskeyChecks::new);
 
     /** @param basis see {@link LoginTickets#basis} */
     private record Credential(String site, String basis, PasskeyChecks.Made made) {}
 
     /**
-     * What became of a passkey that was shown.
+     * The result of a passkey login attempt.
      *
-     * @param owner whose it claims to be, if anybody's
-     * @param use empty unless it lets the owner in
+     * @param owner the account that the passkey claims to belong to, if any
+     * @param use empty unless authentication succeeded
      */
     record Attempt(Optional<Account> owner, Optional<Use> use) {
         static final Attempt NOBODYS = new Attempt(Optional.empty(), Optional.empty());
@@ -57,7 +57,7 @@ public final class Passkeys {
         return PasskeyChallenge.at(request, clock.instant());
     }
 
-    /** {@code PublicKeyCredentialCreationOptionsJSON}. */
+    /** Returns the {@code PublicKeyCredentialCreationOptionsJSON}. */
     String creation(PasskeyChallenge asked, Account person, String product, String name) {
         List<Map<String, String>> known = of(person).stream()
                 .filter(passkey -> holds(passkey, person))
@@ -80,7 +80,9 @@ public final class Passkeys {
                 "timeout", PasskeyChallenge.PATIENCE.toMillis()));
     }
 
-    /** {@code PublicKeyCredentialRequestOptionsJSON}; it names no credential, so it tells nothing of any account. */
+    /**
+     * Returns the {@code PublicKeyCredentialRequestOptionsJSON}. It lists no credentials, so it reveals no accounts.
+     */
     String request(PasskeyChallenge asked) {
         return JSON.writeValueAsString(Map.of(
                 "rpId", asked.site(),
@@ -90,8 +92,8 @@ public final class Passkeys {
     }
 
     /**
-     * @return whether the browser's answer passed, and was kept
-     * @throws EngineException if it could not be kept
+     * @return whether the response was valid and the passkey was stored
+     * @throws EngineException if the passkey could not be stored
      */
     boolean add(Account person, String name, PasskeyChallenge asked, String answer) {
         Optional<PasskeyChecks.Made> made = isTimely(asked) ? checks.obtain().made(asked, answer) : Optional.empty();
@@ -114,7 +116,7 @@ public final class Passkeys {
 
     private Optional<Use> use(PasskeyChallenge asked, PasskeyChecks.Shown shown, Passkey passkey, Account owner) {
         Credential known = credential(passkey);
-        // the caller says which host this is: without the comparison, what was signed for another one would pass
+        // the client supplies the host: without this check, an assertion for another host would pass
         if (!known.site().equals(asked.site()) || !holds(passkey, owner)) {
             return Optional.empty();
         }
@@ -129,9 +131,10 @@ public final class Passkeys {
     }
 
     /**
-     * And ends the sessions that began with it. One whose node does not answer ends when a node next looks at its ticket.
+     * Removes a passkey and ends the sessions started with it. A session on an unreachable node ends when its ticket is
+     * next checked.
      *
-     * @return those that were ended
+     * @return the ended sessions
      */
     List<Open> remove(Account person, Passkey passkey) {
         logins.removePasskey(person.actor(), passkey.id());
@@ -142,7 +145,7 @@ public final class Passkeys {
         return its;
     }
 
-    /** Whether it still lets its person in. */
+    /** Returns whether the passkey is still valid for the account. */
     boolean holds(Passkey passkey, Account person) {
         return tickets.restsOn(person, credential(passkey).basis());
     }

@@ -13,8 +13,8 @@ import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.crypto.password.PasswordEncoder;
 
 /**
- * Checks a name and a password, for the log-in form and HTTP Basic alike. Outside the demo profile neither a demo
- * account nor the demo's password, which everyone knows, is of any use.
+ * Authenticates by user name and password, for both the login form and HTTP Basic. Outside the demo profile, demo
+ * accounts and the public demo password are rejected.
  */
 public final class PasswordCheck implements AuthenticationProvider {
 
@@ -24,10 +24,10 @@ public final class PasswordCheck implements AuthenticationProvider {
     private final String nobody;
     private final boolean demo;
 
-    /** Each match takes much memory, so nobody must be able to start as many as they like. */
+    /** Limits concurrent password checks, because each needs a lot of memory. */
     private final Semaphore strangers = new Semaphore(2, true);
 
-    /** Who signed in from there before does not wait behind strangers. */
+    /** Separate permits, so that users on a known network do not queue behind unknown clients. */
     private final Semaphore regulars = new Semaphore(2, true);
 
     private final Duration patience;
@@ -37,7 +37,7 @@ public final class PasswordCheck implements AuthenticationProvider {
         this(accounts, encoder, throttle, demo, Duration.ofSeconds(2));
     }
 
-    /** @param patience how long to wait for others whose passwords are being checked */
+    /** @param patience maximum time to wait for other password checks to finish */
     PasswordCheck(Accounts accounts, PasswordEncoder encoder, LoginThrottle throttle, boolean demo, Duration patience) {
         this.demo = demo;
         this.patience = patience;
@@ -47,7 +47,7 @@ public final class PasswordCheck implements AuthenticationProvider {
         this.nobody = encoder.encode("nobody");
     }
 
-    /** Too many passwords are being checked at once; nothing was checked, and nothing counted. */
+    /** Thrown if too many checks are running; the attempt was neither checked nor counted. */
     static final class Busy extends AuthenticationException {
         private static final long serialVersionUID = 1;
 
@@ -56,7 +56,7 @@ public final class PasswordCheck implements AuthenticationProvider {
         }
     }
 
-    /** Too many attempts failed; this one was not checked. */
+    /** Thrown after too many failures; the attempt was not checked. */
     static final class Blocked extends LockedException {
         private static final long serialVersionUID = 1;
 
@@ -74,8 +74,8 @@ public final class PasswordCheck implements AuthenticationProvider {
 
     /**
      * @throws Blocked after too many wrong passwords
-     * @throws BadCredentialsException if name or password is wrong; both take the same time
-     * @throws Busy if others kept the checks busy for longer than the patience
+     * @throws BadCredentialsException if the name or password is wrong; both take the same time
+     * @throws Busy if no permit became available within the timeout
      */
     @Override
     public Authentication authenticate(Authentication given) {
@@ -87,7 +87,7 @@ public final class PasswordCheck implements AuthenticationProvider {
         Account account;
         try {
             refuse(throttle.admit(
-                    username, network)); // counted before it is made: attempts side by side cannot outrun it
+                    username, network)); // count first, so that parallel attempts cannot exceed the limit
             account = match(username, String.valueOf(given.getCredentials()))
                     .orElseThrow(() -> new BadCredentialsException("wrong name or password"));
         } finally {

@@ -8,28 +8,28 @@ import java.util.stream.Collectors;
 import org.chancery.engine.ControlRoom;
 
 /**
- * Names to show for the pseudonyms that the engine and the ledger hold. An account outlives the erasure of its person,
- * until the operator removes it; its name is shown to nobody from then on.
+ * Resolves the pseudonyms in the engine and the ledger to display names. After an erasure, the account remains until
+ * the operator removes it, but its name is no longer displayed.
  */
 public final class People {
 
     private final Accounts accounts;
     private final Predicate<String> erased;
 
-    /** @param erased whether the key of the person with this id was destroyed */
+    /** @param erased tests whether the subject key for a person id was destroyed */
     public People(Accounts accounts, Predicate<String> erased) {
         this.accounts = accounts;
         this.erased = erased;
     }
 
-    /** The person's name, if this installation knows them and they were not erased. */
+    /** Returns the person's name, unless the person is unknown or erased. */
     public Optional<String> name(String personId, Locale locale) {
         return accounts.byPerson(personId)
                 .filter(account -> !erased.test(personId))
                 .flatMap(account -> name(account, locale));
     }
 
-    /** Key of the text that stands where there is no name. */
+    /** Returns the message key to display when there is no name. */
     public String unnamed(String personId) {
         if (personId.equals(ControlRoom.TWIN.personId())) {
             return "person.twin";
@@ -37,7 +37,7 @@ public final class People {
         return erased.test(personId) ? "person.erased" : "person.unnamed";
     }
 
-    /** The candidate groups that have somebody with an account. */
+    /** Returns the candidate groups that have at least one account. */
     public Set<String> departments() {
         return accounts.all().stream()
                 .flatMap(account -> account.groups().stream())

@@ -28,16 +28,16 @@ import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResp
 import org.springframework.security.oauth2.core.oidc.user.OidcUser;
 import org.springframework.web.filter.OncePerRequestFilter;
 
-/** Sends a browser to the identity provider and takes it back: the code flow with state, nonce and PKCE (RFC 7636). */
+/** Implements the OpenID Connect authorisation code flow with state, nonce and PKCE (RFC 7636). */
 final class ProviderLogin extends OncePerRequestFilter {
 
     static final String THERE = "/login/provider";
     static final String BACK = "/login/provider/back";
 
-    /** Tokens tell whole seconds, and a provider may be several machines. */
+    /** Token times are in whole seconds, and a provider may run on several machines. */
     static final Duration INEXACT = Duration.ofSeconds(3);
 
-    /** After the person said who they are, such as for their consent. */
+    /** Maximum time between authentication and token issue, for example for a consent screen. */
     private static final Duration LONGEST_STAY = Duration.ofMinutes(5);
 
     private static final String ASKED_AT = "asked-at";
@@ -54,7 +54,7 @@ final class ProviderLogin extends OncePerRequestFilter {
     private final Clock clock;
     private final boolean singleSignOn;
 
-    /** A provider that hangs must not hold all of the container's 200 threads. */
+    /** Prevents an unresponsive provider from blocking all 200 container threads. */
     private final Semaphore places = new Semaphore(32);
 
     ProviderLogin(
@@ -76,20 +76,20 @@ final class ProviderLogin extends OncePerRequestFilter {
         }
     }
 
-    /** The way out of the same provider. */
+    /** Returns the logout handler for the same provider. */
     ProviderLogout logout() {
         return new ProviderLogout(provider);
     }
 
-    /** With {@code max_age} the token must say when the person was asked (Core §3.1.2.1). */
+    /** With {@code max_age}, the token must include the authentication time (Core §3.1.2.1). */
     private void askAgain(OAuth2AuthorizationRequest.Builder question) {
         question.additionalParameters(Map.of("prompt", "login", "max_age", "0"));
         question.attributes(Map.of(ASKED_AT, clock.instant()));
     }
 
     /**
-     * Whoever sits at the browser can take the wish for that out of the address. Spans are compared, so the provider's
-     * clock may differ from ours.
+     * Verifies reauthentication, since the user can remove that parameter from the URL. Compares durations, so the
+     * provider's clock may differ from ours.
      */
     private boolean wasAskedAgain(OidcUser user, OAuth2AuthorizationRequest question) {
         if (user.getAuthenticatedAt() == null) {
@@ -153,7 +153,7 @@ final class ProviderLogin extends OncePerRequestFilter {
                 response);
     }
 
-    /** Empty unless this very browser was sent there, has not come back before, and brings a code that holds. */
+    /** Returns empty unless this browser started the flow, has not completed it before, and has a valid code. */
     private Optional<OidcUser> vouched(HttpServletRequest request, HttpServletResponse response) {
         OAuth2AuthorizationRequest question = asked.removeAuthorizationRequest(request, response);
         String code = Objects.toString(request.getParameter("code"), "");
@@ -174,7 +174,7 @@ final class ProviderLogin extends OncePerRequestFilter {
             LOG.warn("Rejected an authorisation code from the identity provider: auth_time is missing or too old");
             return Optional.empty();
         } catch (AuthenticationException refused) {
-            // a refusal's own words may quote claims
+            // the exception message may contain claims
             String why = refused instanceof OAuth2AuthenticationException told
                     ? told.getError().getErrorCode()
                     : refused.getClass().getSimpleName();

@@ -14,8 +14,8 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * Sends who came by the provider and signs out here on to it, so that it forgets them too (OpenID Connect RP-Initiated
- * Logout 1.0 §2); everybody else to the log-in page.
+ * After logout, redirects users who signed in through the provider to it, to end their session there too (OpenID
+ * Connect RP-Initiated Logout 1.0 §2). All other users go to the login page.
  */
 record ProviderLogout(IdentityProvider provider) implements LogoutSuccessHandler {
 
@@ -45,8 +45,7 @@ record ProviderLogout(IdentityProvider provider) implements LogoutSuccessHandler
         Map<String, String> told = new LinkedHashMap<>();
         told.put("client_id", client.getClientId());
         told.put("post_logout_redirect_uri", login);
-        // Too long for the ticket, so gone after a change of node: the provider then asks the person whether they mean
-        // it.
+        // Too large for the ticket, so lost on failover; the provider then asks the user to confirm.
         person.idToken().ifPresent(token -> told.put("id_token_hint", token));
         UriComponentsBuilder address = UriComponentsBuilder.fromUriString(end);
         told.keySet().forEach(name -> address.queryParam(name, "{" + name + "}"));

@@ -5,8 +5,8 @@ import org.springframework.security.authentication.UsernamePasswordAuthenticatio
 import org.springframework.security.core.AuthenticationException;
 
 /**
- * Has whoever is signed in say their password again, to this very node: a log-in outlives the node at which it was made,
- * so that any of them could pretend one.
+ * Verifies the current user's password again on this node. A login alone is not enough for sensitive actions: it is
+ * valid on all nodes, so any node could forge one.
  */
 public final class Reassurance {
 
@@ -16,7 +16,7 @@ public final class Reassurance {
         this.passwords = passwords;
     }
 
-    /** Whether it is theirs. Wrong ones count as at the log-in. */
+    /** Returns whether the password is the current user's. Failures count towards the login throttle. */
     public boolean isOwn(String password) {
         try {
             return passwords

@@ -41,11 +41,11 @@ import org.springframework.security.web.csrf.CsrfFilter;
 import org.springframework.security.web.header.HeaderWriterFilter;
 import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
 
-/** One filter chain per kind of way in: machines, strangers, people. */
+/** Defines one filter chain each for API clients, anonymous clients and console users. */
 @Configuration(proxyBeanMethods = false)
 public class SecurityRules {
 
-    /** Of the addresses for programs, those that need no account. */
+    /** API paths that need no authentication. */
     public static final List<String> OPEN_API = List.of(
             "/api/openapi.json",
             "/api/ledger/status",
@@ -54,12 +54,12 @@ public class SecurityRules {
             "/api/receipts/*",
             "/api/receipts/*/later");
 
-    /** Nothing from elsewhere; Vaadin starts its client with inline code. */
+    /** Allows no external sources. Vaadin bootstraps its client with inline code. */
     private static final String CONTENT = "default-src 'self'; script-src 'self' 'unsafe-inline' 'unsafe-eval';"
             + " style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
             + " object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
 
-    /** How long a person waits at most until another node shows what they saw at the one that died. */
+    /** Maximum wait after a failover for the new node to catch up with what the user has seen. */
     private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
     @Bean
@@ -80,8 +80,8 @@ public class SecurityRules {
     }
 
     /**
-     * Workers and tools: HTTP Basic on each request, no session. A browser repeats such credentials by itself, so what
-     * other sites make it send is refused first.
+     * Stateless HTTP Basic for workers and tools. Browsers resend such credentials automatically, so cross-site
+     * requests are rejected first.
      */
     @Bean
     @Order(1)
@@ -116,7 +116,7 @@ public class SecurityRules {
         };
     }
 
-    /** What anyone may fetch in order to check the log. */
+    /** Public resources for verifying the log. */
     @Bean
     @Order(2)
     SecurityFilterChain publicAccess(HttpSecurity http) throws Exception {
@@ -141,8 +141,8 @@ public class SecurityRules {
     }
 
     /**
-     * People at the console: a log-in by form, passkey or identity provider, which outlives the node; a fresh session id
-     * after it, CSRF tokens, roles on each view.
+     * Console access: form, passkey or identity provider login that survives node failure, with session fixation
+     * protection, CSRF tokens and roles on each view.
      */
     @Bean
     @Order(3)
@@ -157,7 +157,7 @@ public class SecurityRules {
             Clock clock)
             throws Exception {
         LoginJournal journal = failed.journal();
-        // no bean of its own, which would stand before everything that is served
+        // not a bean, or Spring would apply the filter to every request
         LastingLogin lasting = new LastingLogin(tickets, open, journal, () -> engine.catchUp(CATCH_UP));
         Optional<ProviderLogin> provider = Optional.of(settings.provider())
                 .filter(LoginSettings.Provider::isSet)
@@ -187,7 +187,7 @@ public class SecurityRules {
                 .build();
     }
 
-    /** Spring takes for a log-in, too, a request whose session was closed while it was under way. */
+    /** Accepts only the login form: Spring also treats a request whose session closed mid-flight as a login. */
     static SessionAuthenticationStrategy afterTheForm(LastingLogin lasting) {
         return (person, request, response) -> {
             if (!request.getMethod().equals("POST")
@@ -200,22 +200,22 @@ public class SecurityRules {
     }
 
     /**
-     * Once seen over TLS, this host is asked over TLS only (HSTS). It is sent just if the request was secure, as the
-     * session's cookie is marked then. Other hosts below this one's name are not ours to decide on.
+     * Configures HSTS. Like the session cookie's secure flag, it is sent only for secure requests. Subdomains are
+     * excluded, because they may belong to others.
      */
     static void keepToTls(HeadersConfigurer<HttpSecurity> headers) {
         headers.httpStrictTransportSecurity(transport -> transport.includeSubDomains(false));
     }
 
     /**
-     * Begins no session, and leaves its id to one whose cookie comes along. Spring would take each request for a log-in
-     * and change it: what an open page of that browser asks meanwhile would find its session gone, with all that was typed.
+     * Creates no session and preserves the id of an existing one. By default, Spring treats each request as a login and
+     * changes the id, so an open page in the same browser would lose its session and unsaved input.
      */
     static void leaveSessionsAlone(SessionManagementConfigurer<HttpSecurity> sessions) {
         sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS).sessionFixation(fixation -> fixation.none());
     }
 
-    /** Pages are forwarded to, and closed before they come back here: headers written last would not reach them. */
+    /** Page responses are committed during a forward, so headers written afterwards would be lost. */
     private static void writeFirst(HeadersConfigurer<HttpSecurity> headers) {
         headers.addObjectPostProcessor(new ObjectPostProcessor<HeaderWriterFilter>() {
             @Override

@@ -25,9 +25,9 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * A standby may be behind. So an answer says up to which entry of each shard it speaks at least ({@code Chancery-Shows:
- * main=41, east=7}), and whoever must see an entry names it in the same way ({@code Chancery-After}) and waits for it.
- * Stands behind the security filters: strangers make nobody wait.
+ * Provides read-your-writes consistency on a lagging standby. Each response reports the minimum entry it reflects per
+ * shard ({@code Chancery-Shows: main=41, east=7}), and a client can wait for entries by listing them in the same format
+ * ({@code Chancery-After}). Runs after the security filters, so anonymous clients cannot tie up threads.
  */
 public final class ShownEntries extends OncePerRequestFilter {
 
@@ -44,7 +44,7 @@ public final class ShownEntries extends OncePerRequestFilter {
         this(() -> shownBy(shards), texts, Duration.ofSeconds(10));
     }
 
-    /** @param shown by shard, the entry up to which this node's state has all */
+    /** @param shown supplies, per shard, the index up to which this node has applied all entries */
     ShownEntries(Supplier<Map<String, Long>> shown, Texts texts, Duration patience) {
         this.shown = shown;
         this.texts = texts;
@@ -62,11 +62,11 @@ public final class ShownEntries extends OncePerRequestFilter {
         return last;
     }
 
-    /** The size is read before the lag: what is appended in between makes the figure too low, never too high. */
+    /** Reads the size before the lag, so that a concurrent append makes the result too low, never too high. */
     private static Optional<Long> lastShown(Engine engine) {
         try {
             return Optional.of(engine.ledger().head().size() - engine.replayLag() - 1);
-        } catch (LedgerException voterStands) { // what the database has can be read all the same
+        } catch (LedgerException voterStands) { // the database is still readable
             return Optional.empty();
         }
     }
@@ -89,7 +89,7 @@ public final class ShownEntries extends OncePerRequestFilter {
         }
     }
 
-    /** Empty if it cannot be read. */
+    /** Returns empty if the header is malformed. */
     private static Optional<Map<String, Long>> wanted(HttpServletRequest request) {
         Map<String, Long> wanted = new HashMap<>();
         for (String header : Collections.list(request.getHeaders(AFTER))) {

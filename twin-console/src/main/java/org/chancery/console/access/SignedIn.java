@@ -10,7 +10,7 @@ import org.springframework.security.core.authority.SimpleGrantedAuthority;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.userdetails.UserDetails;
 
-/** The person behind a session or a request. */
+/** The authenticated user of a session or request. */
 public final class SignedIn implements UserDetails {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ public final class SignedIn implements UserDetails {
     private final Way way;
     private final transient String idToken;
 
-    /** By their password. */
+    /** Creates a user authenticated by password. */
     SignedIn(Account account) {
         this(account, Way.PASSWORD);
     }
@@ -28,7 +28,7 @@ public final class SignedIn implements UserDetails {
         this(account, way, "");
     }
 
-    /** @param idToken with which a provider vouched for them; it stays with this node's session */
+    /** @param idToken the provider's ID token; stored only in this node's session */
     SignedIn(Account account, Way way, String idToken) {
         this.account = account;
         this.way = way;
@@ -43,7 +43,7 @@ public final class SignedIn implements UserDetails {
         return way;
     }
 
-    /** Whether only an identity provider knows them, see {@link Guests}. */
+    /** Returns whether the user exists only at an identity provider; see {@link Guests}. */
     boolean isGuest() {
         return way == Way.PROVIDER && Guests.made(account);
     }
@@ -53,20 +53,20 @@ public final class SignedIn implements UserDetails {
     }
 
     /**
-     * As whom the current thread's request acts.
+     * Returns the actor of the current thread's request.
      *
-     * @throws IllegalStateException if nobody is signed in: a way in that lacks its rule
+     * @throws IllegalStateException if no user is signed in, which means that an entry point lacks a security rule
      */
     public static Actor actor() {
         return current().account.actor();
     }
 
-    /** @throws IllegalStateException if nobody is signed in */
+    /** @throws IllegalStateException if no user is signed in */
     public static SignedIn current() {
         return find().orElseThrow(() -> new IllegalStateException("no user is signed in"));
     }
 
-    /** Whoever is signed in; empty for a stranger. */
+    /** Returns the current user, or empty for an anonymous request. */
     public static Optional<SignedIn> find() {
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
         return authentication != null && authentication.getPrincipal() instanceof SignedIn person

@@ -7,8 +7,8 @@ import jakarta.servlet.http.HttpSession;
 import org.springframework.http.HttpHeaders;
 
 /**
- * A request that a page of a session which has ended still sends, such as for pushes. If it is given a new session, the
- * browser is not told: that cookie could arrive after the next page's, which would find its own session gone.
+ * Wraps a late request, such as a push request, from a page whose session has ended. If it creates a session, the
+ * cookie is suppressed: it could arrive after the next page's cookie and make that page lose its session.
  */
 final class Straggler extends HttpServletRequestWrapper {
 
@@ -32,7 +32,7 @@ final class Straggler extends HttpServletRequestWrapper {
     public HttpSession getSession(boolean create) {
         HttpSession session = super.getSession(create);
         if (create) {
-            response.setHeader(HttpHeaders.SET_COOKIE, null); // takes it out (Servlet 6.1)
+            response.setHeader(HttpHeaders.SET_COOKIE, null); // null removes the header (Servlet 6.1)
         }
         return session;
     }

@@ -9,9 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How often each of many keys was counted within a window. What is older than the window is dropped, and beyond a number
- * of keys the one that was counted longest ago, so that made-up keys cannot fill the memory. Not safe for use by many
- * threads.
+ * Counts events per key within a sliding window. Expired events are dropped, and the least recently counted keys are
+ * evicted beyond a limit, so that invented keys cannot exhaust memory. Not thread-safe.
  */
 final class Tally {
 
@@ -19,12 +18,12 @@ final class Tally {
     private final Duration window;
     private final int keys;
 
-    /** The key that was counted longest ago first. */
+    /** Least recently counted key first. */
     private final Map<String, Deque<Instant>> counted = new LinkedHashMap<>();
 
     /**
-     * @param most how often a key may be counted within the window
-     * @param keys how many keys are remembered at most
+     * @param most maximum events per key within the window
+     * @param keys maximum number of tracked keys
      */
     Tally(int most, Duration window, int keys) {
         this.most = most;
@@ -32,13 +31,13 @@ final class Tally {
         this.keys = keys;
     }
 
-    /** How long until the key may be counted again; empty if it may be now. */
+    /** Returns the time until the key is below its limit, or empty if it already is. */
     Optional<Duration> wait(String key, Instant now) {
         Deque<Instant> times = counted.get(key);
         if (times == null) {
             return Optional.empty();
         }
-        if (!times.isEmpty() && times.peekLast().isAfter(now)) { // the clock was put back
+        if (!times.isEmpty() && times.peekLast().isAfter(now)) { // the clock moved backwards
             times.clear();
         }
         dropOld(times, now);
@@ -51,7 +50,7 @@ final class Tally {
         Deque<Instant> times = counted.getOrDefault(key, new ArrayDeque<>());
         dropOld(times, now);
         times.addLast(now);
-        counted.remove(key); // to stand last
+        counted.remove(key); // move to the end
         counted.put(key, times);
         while (counted.size() > keys || longestAgo().isBefore(now.minus(window))) {
             counted.remove(counted.keySet().iterator().next());
@@ -69,7 +68,7 @@ final class Tally {
         }
     }
 
-    /** Takes one count back: the last one. */
+    /** Removes the key's most recent event. */
     void takeBack(String key) {
         Deque<Instant> times = counted.get(key);
         if (times != null) {

@@ -1,2 +1,2 @@
-/** Who may sign in, as whom they act, and how often a wrong password may be tried. Accounts never enter the engine. */
+/** Authentication, user accounts and login throttling. Accounts are not stored in the engine. */
 package org.chancery.console.access;

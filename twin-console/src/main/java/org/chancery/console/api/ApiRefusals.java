@@ -16,16 +16,16 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 
 /**
- * Refusals of the engine and the ledger as RFC 9457 problem details in words of the caller's language, for the JSON
- * addresses and the downloads alike; {@code code} is the engine's, or {@code ledger-unavailable},
- * {@code ledger-damaged} and {@code too-many-requests}. What failed inside stays in the log.
+ * Maps engine and ledger exceptions to localised RFC 9457 problem details, for JSON endpoints and downloads.
+ * {@code code} is the engine's error code, {@code ledger-unavailable}, {@code ledger-damaged} or
+ * {@code too-many-requests}. Internal details are only logged.
  */
 @RestControllerAdvice
 class ApiRefusals {
 
     private static final Logger LOG = LoggerFactory.getLogger(ApiRefusals.class);
 
-    /** A receipt waits for a checkpoint, a voter for its restart: both are a matter of seconds. */
+    /** Both waiting for a checkpoint and restarting a voter take only seconds. */
     private static final String RETRY_SECONDS = "5";
 
     private final Texts texts;
@@ -61,7 +61,7 @@ class ApiRefusals {
         return answer(status, problem, refusal.code());
     }
 
-    /** An address whose number is none, as {@code /api/receipts/x}. */
+    /** Handles a path with an invalid number, such as {@code /api/receipts/x}. */
     @ExceptionHandler
     ResponseEntity<ProblemDetail> refused(MethodArgumentTypeMismatchException address, Locale locale) {
         return told(HttpStatus.NOT_FOUND, texts.getTranslation("api.not-found", locale), "not-found");
@@ -72,7 +72,7 @@ class ApiRefusals {
         return told(HttpStatus.NOT_FOUND, texts.getTranslation("api.no-city", locale), "no-city");
     }
 
-    /** Reading changes nothing, whatever the ledger answers. */
+    /** Handles a failed ledger read. Nothing was changed, whatever the exception. */
     @ExceptionHandler
     ResponseEntity<ProblemDetail> refused(LedgerException refusal, Locale locale) {
         LOG.warn("The ledger could not be read", refusal);

@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Cases and receipts as JSON, with the rights the same person has on the screens. */
+/** Serves cases and receipts as JSON, with the same permissions as the console. */
 @RestController
 @RequestMapping("/api")
 class CasesApi {
@@ -39,7 +39,7 @@ class CasesApi {
         this.shards = shards;
     }
 
-    /** @param at place of one of its records: the case as it stood after that; now, if it is left out */
+    /** @param at index of one of the case's records, to get the state after it; defaults to the current state */
     @Operation(summary = "Returns a case, in its current state or as of the record 'at'")
     @GetMapping("/cases/{number}")
     Case one(@PathVariable String number, @RequestParam Optional<Long> at) {
@@ -63,14 +63,14 @@ class CasesApi {
                         .toList());
     }
 
-    /** Where the case is stuck; why, in the machine's words, for administrators only. */
+    /** Returns the elements with incidents. Only administrators see the technical messages. */
     private static Map<String, String> incidents(Cases.View view) {
         boolean administrator = SignedIn.actor().roles().contains(Actor.Role.ADMINISTRATOR);
         return view.incidents().entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, stuck -> administrator ? stuck.getValue() : ""));
     }
 
-    /** The case's transitions in log order, each with the address of its receipt. */
+    /** Returns the case's transitions in log order, each with its receipt URL. */
     @Operation(summary = "Lists a case's records, each with its receipt URL")
     @GetMapping("/cases/{number}/receipts")
     List<Place> receipts(@PathVariable String number) {
@@ -86,7 +86,7 @@ class CasesApi {
         return leaves.entrySet().stream().map(place).toList();
     }
 
-    /** The receipt of one leaf of a shard. Its record names nobody, so anyone may have it. */
+    /** Returns the receipt for a leaf of a shard. It is public, because the record names no person. */
     @Operation(summary = "The receipt of a record, as C2SP tlog-proof")
     @GetMapping("/receipts/{leaf}")
     ResponseEntity<String> receipt(@PathVariable long leaf, @RequestParam(defaultValue = Shards.MAIN) String shard) {
@@ -98,8 +98,8 @@ class CasesApi {
     }
 
     /**
-     * The receipt of the newest record that states the status of the case which a leaf is about; 204 if there is none.
-     * Whoever verifies a receipt learns from it whether its status still holds.
+     * Returns the receipt for the latest status record of the leaf's case, or 204 if there is none. Verifiers use it to
+     * check whether a receipt's status is still current.
      */
     @Operation(summary = "The receipt of the newest status of the same case; 204 if there is none")
     @GetMapping("/receipts/{leaf}/later")

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The model that was in force at a moment. All of it stands in public records, so anyone may ask. */
+/** Serves the model version that was effective at a given time. Public, as it uses only public records. */
 @RestController
 class InForceApi {
 
@@ -31,7 +31,7 @@ class InForceApi {
         this.clock = clock;
     }
 
-    /** @param at see {@link Moment}; now, if it is left out */
+    /** @param at see {@link Moment}; defaults to now */
     @Operation(summary = "Returns the version of a service that was effective at a given time, with its proof")
     @GetMapping("/api/services/{service}/in-force")
     InForce inForce(@PathVariable String service, @RequestParam Optional<String> at) {
@@ -62,9 +62,9 @@ class InForceApi {
     }
 
     /**
-     * @param proposal address of its receipt, and {@code approval}
-     * @param receipt of the deployment, whose record has the hash of each file
-     * @param successor receipt of the next version's deployment
+     * @param proposal URL of the proposal's receipt; likewise {@code approval}
+     * @param receipt the receipt of the deployment, whose record contains each file's hash
+     * @param successor the receipt of the next version's deployment
      */
     record InForce(
             String service,
@@ -78,6 +78,6 @@ class InForceApi {
             Optional<String> receipt,
             Optional<String> successor) {}
 
-    /** @param address empty for forms and texts, which are not public */
+    /** @param address the file's URL; empty for forms and texts, which are not public */
     record ModelFile(String name, String sha256, Optional<String> address) {}
 }

@@ -31,13 +31,13 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What anyone may fetch of the log; with {@code ?shard=NAME}, how that shard is and what witnesses state of it. */
+/** Serves the log's public resources. {@code ?shard=NAME} selects the shard for status and witness statements. */
 @RestController
 class LogApi {
 
     private static final MediaType TEXT = MediaType.parseMediaType("text/plain;charset=UTF-8");
 
-    /** As a coding of its own, and not with a weight of zero, which refuses it. */
+    /** Matches gzip as a whole token, unless a weight of zero excludes it. */
     private static final Pattern GZIP =
             Pattern.compile("(?i)(?:^|,)\\s*gzip\\s*(?:,|$|;\\s*q=(?!0(?:\\.0*)?\\s*(?:,|$)))");
 
@@ -55,7 +55,7 @@ class LogApi {
         this.keyFile = keyFile.path();
     }
 
-    /** Whatever C2SP tlog-tiles names; compressed for who takes it. */
+    /** Serves the C2SP tlog-tiles resources, compressed if the client accepts gzip. */
     @GetMapping({"/checkpoint", "/tile/**"})
     ResponseEntity<byte[]> file(HttpServletRequest request) {
         return files.get(request.getServletPath())
@@ -88,7 +88,7 @@ class LogApi {
         return packed.toByteArray();
     }
 
-    /** The log's verifier key, C2SP signed-note, one line. */
+    /** Returns the log's verifier key as one line in C2SP signed-note format. */
     @GetMapping("/log.vkey")
     ResponseEntity<String> key() throws IOException {
         try {
@@ -99,8 +99,8 @@ class LogApi {
     }
 
     /**
-     * The BPMN or DMN file that public records name by this hash, so that anybody can judge a case on its model. It never
-     * changes. Shards have the main one's models, and a witness asks beside the log that it follows.
+     * Returns the immutable BPMN or DMN file with this hash, so that anyone can check a case against its model. Shards
+     * share the main ledger's models, but a witness requests them relative to the log it follows.
      */
     @GetMapping({"/models/{sha256:[A-Za-z0-9_-]{43}}", "/ledgers/*/models/{sha256:[A-Za-z0-9_-]{43}}"})
     ResponseEntity<byte[]> model(@PathVariable String sha256) {
@@ -116,7 +116,7 @@ class LogApi {
                 .orElseGet(() -> ResponseEntity.notFound().build());
     }
 
-    /** What the witnesses state of this log's lawfulness, the newest statement of each. */
+    /** Returns each witness's latest conformance statement for this log. */
     @Operation(summary = "Lists the latest conformance statement of each witness")
     @GetMapping("/api/ledger/lawfulness")
     List<Statement> lawfulness(@RequestParam(defaultValue = Shards.MAIN) String shard) {
@@ -125,14 +125,14 @@ class LogApi {
                 .toList();
     }
 
-    /** A statement by the id of the key that signed it, as {@code org.chancery.ledger.verify.LawfulnessNote} has it. */
+    /** Returns a statement by signing key id, in the format of {@code org.chancery.ledger.verify.ConformanceNote}. */
     @GetMapping("/lawfulness/{keyId:[0-9a-f]{8}}")
     ResponseEntity<String> statement(
             @PathVariable String keyId, @RequestParam(defaultValue = Shards.MAIN) String shard) {
         return text(statements(shard).filter(said -> said.keyId().equals(keyId)).map(Lawfulness::note));
     }
 
-    /** The list of findings with this SHA-256, if it is that of one of the statements shown now. */
+    /** Returns the list of findings with this SHA-256, if it belongs to a current statement. */
     @GetMapping("/lawfulness/{sha256:[0-9a-f]{64}}")
     ResponseEntity<String> findings(
             @PathVariable String sha256, @RequestParam(defaultValue = Shards.MAIN) String shard) {
@@ -174,11 +174,11 @@ class LogApi {
     }
 
     /**
-     * @param signer name of the key that signed it
-     * @param size entries that it speaks of
-     * @param root RFC 6962 root over them, base64
-     * @param note address of the signed note
-     * @param findings address of the list that it was signed with
+     * @param signer name of the signing key
+     * @param size number of entries covered
+     * @param root their RFC 6962 root, in base64
+     * @param note URL of the signed note
+     * @param findings URL of the signed list of findings
      */
     record Statement(
             String signer,
@@ -192,25 +192,25 @@ class LogApi {
             String findings) {}
 
     /**
-     * Receipts of what became of the log's keys: none while it still has its first one. 404 if they are gone though a key
-     * was changed: whoever asks must not take it for unchanged.
+     * Returns the receipts of all log key changes; there are none while the first key is in use. Responds with 404 if a
+     * key was changed but the receipts are missing, so that clients do not assume it is unchanged.
      */
     @GetMapping("/log.keys")
     ResponseEntity<String> keys() {
         return text(keys.history().stream());
     }
 
-    /** Who may order what becomes of the log's keys: nobody, so an empty list, while the operator has not named them. */
+    /** Returns the officers who may authorise log key changes; empty until the operator appoints them. */
     @GetMapping("/officers.vkey")
     ResponseEntity<String> officers() throws IOException {
         return ResponseEntity.ok().contentType(TEXT).body(keys.officers());
     }
 
-    /** Peers, height and root as this node knows them. */
+    /** Returns the peers, tree size and root as known to this node. */
     @Operation(summary = "Returns the leader and whether a quorum is available")
     @GetMapping("/api/ledger/status")
     Status status(@RequestParam(defaultValue = Shards.MAIN) String shard) {
-        Engine asked = shards.all().stream() // strangers wait for no shard, and ask no database
+        Engine asked = shards.all().stream() // anonymous requests must not wait for a shard or query the database
                 .filter(one -> one.name().equals(shard))
                 .findFirst()
                 .orElseThrow(() -> new EngineException.NotFound("shard", shard))
@@ -239,12 +239,12 @@ class LogApi {
     }
 
     /**
-     * @param leader id of the leading peer, empty if none is known
-     * @param personKeys whether a majority answers for the keys of persons too
-     * @param databaseAgrees whether this node compared its rows with the ledger lately, and knows of none that differs and
-     *     of no other node whose state is not its own
-     * @param size leaves in the log
-     * @param root RFC 6962 root over them, base64
+     * @param leader id of the leader, or empty if unknown
+     * @param personKeys whether the subject key store also has a quorum
+     * @param databaseAgrees whether this node recently compared its rows with the ledger and knows of no differing row
+     *     and no node with a different state
+     * @param size number of leaves in the log
+     * @param root their RFC 6962 root, in base64
      */
     record Status(
             String origin,
@@ -259,6 +259,6 @@ class LogApi {
             String root,
             List<Peer> peers) {}
 
-    /** @param size leaves this peer holds, −1 where it is not known */
+    /** @param size number of leaves on this peer, or −1 if unknown */
     record Peer(String id, String role, String kind, long size, String root) {}
 }

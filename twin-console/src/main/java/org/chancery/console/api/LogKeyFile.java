@@ -6,22 +6,22 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.chancery.ledger.LogKeys;
 
-/** Where the log's public verifier keys lie, one a line, the Ed25519 one first. */
+/** The file with the log's public verifier keys, one per line, Ed25519 first. */
 public record LogKeyFile(Path path) {
 
-    /** The Ed25519 key, which signs every receipt. */
+    /** Returns the Ed25519 key, which signs every receipt. */
     public String main() throws IOException {
         try (var lines = Files.lines(path)) {
             return lines.findFirst().orElse("").strip();
         }
     }
 
-    /** What became of the log's keys, see {@link LogKeys#history}: empty if it is not known any more. */
+    /** Returns the key history (see {@link LogKeys#history}), or empty if it has been lost. */
     public Optional<String> history() {
         return LogKeys.history(path.toAbsolutePath().getParent());
     }
 
-    /** Who may order changes of them, as {@code officers.vkey} beside them tells; nobody if there is no such file. */
+    /** Returns the officers who may authorise key changes, from {@code officers.vkey}; empty if the file is missing. */
     public String officers() throws IOException {
         Path file = path.resolveSibling("officers.vkey");
         return Files.exists(file) ? Files.readString(file) : "";

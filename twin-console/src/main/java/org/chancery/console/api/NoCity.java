@@ -1,6 +1,6 @@
 package org.chancery.console.api;
 
-/** An address of the twin was called in an office that has none. It is answered with 404, and says so. */
+/** Thrown if a twin endpoint is called while the twin is disabled. Results in a 404 with an explanation. */
 public final class NoCity extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -14,8 +14,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The cluster's nodes as JSON, for {@code ./chancery nodes}. Each call brings its caller's password to this node, which
- * then vouches for them.
+ * Serves cluster membership as JSON, for {@code ./chancery nodes}. Each call sends the caller's password to this node,
+ * which then attests their identity.
  */
 @RestController
 @RequestMapping("/api/nodes")
@@ -27,7 +27,7 @@ class NodesApi {
         this.engine = engine;
     }
 
-    /** Lines of an order, see {@link org.chancery.ledger.NodeOrder}. */
+    /** The lines of a membership change; see {@link org.chancery.ledger.NodeOrder}. */
     record Changes(List<String> changes) {
         Changes {
             changes = changes == null ? List.of() : List.copyOf(changes);

@@ -25,9 +25,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
- * The addresses for programs as OpenAPI 3.1. Those under {@code /api} are read from their controllers, when somebody asks,
- * so that the text cannot part from them; those that follow others' standards are described in the files {@code
- * openapi/*.json}.
+ * Serves the OpenAPI 3.1 description. Endpoints under {@code /api} are derived from their controllers on first request,
+ * so the two cannot diverge. Endpoints that follow external standards are described in {@code openapi/*.json}.
  */
 @RestController
 class OpenApi {

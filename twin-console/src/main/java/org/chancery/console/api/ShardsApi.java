@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The shards as JSON, for administrators and {@code ./chancery shards}. */
+/** Serves the shards as JSON, for administrators and {@code ./chancery shards}. */
 @RestController
 @RequestMapping("/api/shards")
 class ShardsApi {
@@ -27,7 +27,7 @@ class ShardsApi {
         this.shards = shards;
     }
 
-    /** What is missing counts as empty, so that the engine names it. */
+    /** Missing values become empty, so that the engine's validation reports them. */
     record Wanted(String name, List<String> jurisdictions) {
         Wanted {
             name = Objects.toString(name, "");
@@ -48,7 +48,7 @@ class ShardsApi {
         return shards.all().stream().map(ShardSummary::of).toList();
     }
 
-    /** Adds one, for good. Repeating it changes nothing. */
+    /** Adds a shard permanently. Idempotent. */
     @Operation(summary = "Adds a shard permanently")
     @PostMapping
     Wanted add(@RequestBody Wanted shard) {

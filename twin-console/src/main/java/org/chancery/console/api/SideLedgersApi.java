@@ -22,13 +22,13 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The ledgers beside the main one: each is a log of its own to whoever follows it, under {@code /ledgers/NAME}. */
+/** Serves each side ledger as a separate log under {@code /ledgers/NAME}. */
 @RestController
 class SideLedgersApi {
 
     private static final MediaType TEXT = MediaType.parseMediaType("text/plain;charset=UTF-8");
 
-    /** Anchors are a minute apart. */
+    /** Anchors are written once a minute. */
     private static final String RETRY_SECONDS = "60";
 
     private final Engine engine;
@@ -47,7 +47,7 @@ class SideLedgersApi {
         return sides().ledger(name).orElseThrow(() -> new EngineException.NotFound("ledger", name));
     }
 
-    /** Whatever C2SP tlog-tiles names. */
+    /** Serves the C2SP tlog-tiles resources. */
     @GetMapping({"/ledgers/{name}/checkpoint", "/ledgers/{name}/tile/**"})
     ResponseEntity<byte[]> file(@PathVariable String name, HttpServletRequest request) {
         Ledger ledger = ledger(name);
@@ -58,7 +58,7 @@ class SideLedgersApi {
                 .orElseGet(() -> ResponseEntity.notFound().build());
     }
 
-    /** Its verifier keys, C2SP signed-note, one a line. */
+    /** Returns the ledger's verifier keys in C2SP signed-note format, one per line. */
     @GetMapping("/ledgers/{name}/log.vkey")
     ResponseEntity<String> keys(@PathVariable String name) {
         ledger(name);
@@ -67,7 +67,7 @@ class SideLedgersApi {
                 .body(String.join("\n", sides().all().get(name).keys()) + "\n");
     }
 
-    /** Proof of one record up to the main ledger's checkpoint. */
+    /** Returns the proof of a record up to the main ledger's checkpoint. */
     @GetMapping("/ledgers/{name}/receipts/{index}")
     ResponseEntity<?> receipt(@PathVariable String name, @PathVariable long index, Locale locale) {
         if (index < 0 || index >= ledger(name).head().size()) {
@@ -105,7 +105,7 @@ class SideLedgersApi {
                 standing.trouble());
     }
 
-    /** Adds one; an administrator's. */
+    /** Adds a side ledger. For administrators only. */
     @Operation(summary = "Adds a side ledger; for administrators")
     @PutMapping("/api/ledgers/{name}")
     ResponseEntity<Void> add(@PathVariable String name) {
@@ -114,10 +114,10 @@ class SideLedgersApi {
     }
 
     /**
-     * @param log its name as a log
-     * @param size entries that this node has
-     * @param anchored how many of them the main ledger tells of
-     * @param trouble what the main ledger told of it that does not agree with this node's copy
+     * @param log the ledger's log name
+     * @param size number of entries on this node
+     * @param anchored number of entries anchored in the main ledger
+     * @param trouble any conflict between the main ledger's records and this node's copy
      */
     record Side(String name, String log, long size, long anchored, Optional<String> trouble) {}
 }

@@ -34,9 +34,9 @@ import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
 
 /**
- * A controller's method as an operation of OpenAPI.
+ * Describes a controller method as an OpenAPI operation.
  *
- * @param components gets the schemas of its records
+ * @param components receives the schemas of the method's records
  */
 record Signature(HandlerMethod handler, Components components) {
 
@@ -100,7 +100,9 @@ record Signature(HandlerMethod handler, Components components) {
         return schema;
     }
 
-    /** Names a record with the type that it stands in, since several are called Step; what is absent is written as null. */
+    /**
+     * Qualifies record names with their enclosing type, since names such as Step repeat, and makes optionals nullable.
+     */
     private static final class Records extends ModelResolver {
 
         Records() {
@@ -114,7 +116,7 @@ record Signature(HandlerMethod handler, Components components) {
         }
 
         @Override
-        @SuppressWarnings("rawtypes") // as the library declares it
+        @SuppressWarnings("rawtypes") // the library declares a raw type
         public Schema resolve(AnnotatedType wanted, ModelConverterContext context, Iterator<ModelConverter> chain) {
             Schema<?> schema = super.resolve(wanted, context, chain);
             JavaType type = objectMapper().constructType(wanted.getType());

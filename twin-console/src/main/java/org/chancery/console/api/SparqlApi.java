@@ -12,7 +12,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The city's graph by the SPARQL 1.1 Protocol, read only. */
+/** Serves the city graph read-only over the SPARQL 1.1 Protocol. */
 @RestController
 class SparqlApi {
 
@@ -22,7 +22,7 @@ class SparqlApi {
         this.twin = twin;
     }
 
-    /** Every method and type comes here, so that the endpoint refuses them in its own words. */
+    /** Accepts all methods and content types, so that the endpoint can reject them with its own messages. */
     @RequestMapping({"/sparql", "/sparql/"})
     ResponseEntity<byte[]> query(HttpServletRequest request) throws IOException {
         Twin city = twin.getIfAvailable(() -> {

@@ -10,9 +10,10 @@ import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
- * Who asks for receipts, models or statements without signing in keeps to {@link StrangersPace}: each receipt costs a proof, the
- * search for a later one reads a case's records, one for a model the deployments, and a list of findings may be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) are not limited, so that
- * mirrors and witnesses can follow.
+ * Applies {@link StrangersPace} to anonymous requests for receipts, models and statements. These are expensive: a
+ * receipt needs a proof, finding a later one reads the case's records, finding a model reads the deployments, and lists
+ * of findings can be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) are not limited, so that mirrors
+ * and witnesses can follow the log.
  */
 @Component
 class StrangersLimit implements HandlerInterceptor, WebMvcConfigurer {
@@ -23,7 +24,7 @@ class StrangersLimit implements HandlerInterceptor, WebMvcConfigurer {
         this.pace = pace;
     }
 
-    /** Nothing was read. */
+    /** Thrown if the limit is exceeded; nothing was read. */
     static final class TooMany extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -34,7 +35,7 @@ class StrangersLimit implements HandlerInterceptor, WebMvcConfigurer {
             this.wait = wait;
         }
 
-        /** Whole seconds, at least one, after which the next request passes. */
+        /** Returns the whole seconds, at least one, until the next request is allowed. */
         long seconds() {
             return Math.max(1, wait.plusSeconds(1).minusNanos(1).toSeconds());
         }
@@ -53,7 +54,7 @@ class StrangersLimit implements HandlerInterceptor, WebMvcConfigurer {
                         "/ledgers/*/receipts/*");
     }
 
-    /** @throws TooMany if a stranger's address asks too fast */
+    /** @throws TooMany if an anonymous client exceeds the rate limit */
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
         if (SignedIn.find().isEmpty()) {

@@ -9,12 +9,12 @@ import java.util.Optional;
 import org.chancery.console.access.ClientNetwork;
 
 /**
- * How fast one address may ask: so many at once, and after that at a steady rate. What is refused does not count. An
- * address stands for its {@link ClientNetwork}. Safe for use by many threads.
+ * Limits requests per {@link ClientNetwork} to a burst followed by a steady rate. Rejected requests are not counted.
+ * Thread-safe.
  */
 public final class StrangersPace {
 
-    /** So that many addresses cannot fill the memory: whoever asked longest ago is forgotten, and begins anew. */
+    /** Bounds memory use: the least recently seen address is evicted and starts again with a full burst. */
     private static final int ADDRESSES = 10_000;
 
     private final Clock clock;
@@ -22,18 +22,18 @@ public final class StrangersPace {
     private final Duration most;
     private final int addresses;
 
-    /** When an address has all its requests again (generic cell rate algorithm); whoever asked last stands last. */
+    /** Time at which each address has its full burst again (generic cell rate algorithm); most recent last. */
     private final Map<String, Instant> restored = new LinkedHashMap<>();
 
     /**
-     * @param burst requests at once, at least 1
-     * @param perMinute requests that come back in a minute, at least 1
+     * @param burst maximum burst size, at least 1
+     * @param perMinute refill rate in requests per minute, at least 1
      */
     public StrangersPace(int burst, int perMinute, Clock clock) {
         this(burst, perMinute, clock, ADDRESSES);
     }
 
-    /** @param addresses how many are remembered at most */
+    /** @param addresses maximum number of tracked addresses */
     StrangersPace(int burst, int perMinute, Clock clock, int addresses) {
         this.clock = clock;
         this.interval = Duration.ofMinutes(1).dividedBy(perMinute);
@@ -42,23 +42,23 @@ public final class StrangersPace {
     }
 
     /**
-     * Counts a request.
+     * Counts a request if it is allowed.
      *
-     * @param address as the container gives it, an IP address
-     * @return how long to wait if there are too many; then it was not counted. Empty if it may pass
+     * @param address the IP address from the servlet container
+     * @return empty if the request is allowed; otherwise the time to wait
      */
     synchronized Optional<Duration> ask(String address) {
         String who = ClientNetwork.of(address);
         Instant now = clock.instant();
         Instant last = now.plus(most);
         Instant from = restored.getOrDefault(who, now);
-        boolean over = from.isBefore(now) || from.isAfter(last); // later than that only if the clock was put back
+        boolean over = from.isBefore(now) || from.isAfter(last); // can be beyond the limit only if the clock moved backwards
         Instant begin = over ? now : from;
         Instant then = begin.plus(interval);
         if (then.isAfter(last)) {
             return Optional.of(Duration.between(last, then));
         }
-        restored.remove(who); // to stand last
+        restored.remove(who); // move to the end
         restored.put(who, then);
         if (restored.size() > addresses) {
             restored.remove(restored.keySet().iterator().next());

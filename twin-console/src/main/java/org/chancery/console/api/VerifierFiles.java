@@ -14,7 +14,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The verifier that runs in browsers, whose keys it may trust, and what pages of cases look like around their proofs. */
+/** Serves the browser verifier, the keys it may trust, and the templates of case proof pages. */
 @RestController
 class VerifierFiles {
 
@@ -30,8 +30,8 @@ class VerifierFiles {
     }
 
     /**
-     * The log's key and those of the witnesses this node asks, as a C2SP tlog-policy that demands nobody: whoever
-     * trusts a witness writes a policy of their own.
+     * Returns the keys of the log and of this node's witnesses as a C2SP tlog-policy that requires no witness. Users
+     * who trust a witness write their own policy.
      */
     @GetMapping("/log.policy")
     ResponseEntity<byte[]> policy() throws IOException {
@@ -49,8 +49,8 @@ class VerifierFiles {
     }
 
     /**
-     * The keys with which the witnesses that are shown here sign what they state of lawfulness, one a line. Whom to
-     * believe is for the reader: a witness tells its key itself, too.
+     * Returns the keys with which the listed witnesses sign conformance statements, one per line. Users decide which to
+     * trust; each witness also publishes its own key.
      */
     @GetMapping("/judges.vkey")
     ResponseEntity<byte[]> judges() {
@@ -62,7 +62,7 @@ class VerifierFiles {
         return answer(keys.toString(), TEXT);
     }
 
-    /** Whose certificates seal a case here, and how many; the operator's remarks in the file are left out. */
+    /** Returns the policy on which and how many certificates certify a case, without the operator's comments. */
     @GetMapping("/sealing.policy")
     ResponseEntity<byte[]> sealing() throws IOException {
         Path file = keyFile.resolveSibling("sealing.policy");

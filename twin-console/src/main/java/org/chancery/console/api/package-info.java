@@ -1,2 +1,2 @@
-/** Addresses for programs: the log's checkpoint and key for anyone, cases and receipts for those who sign in. */
+/** The HTTP API: public checkpoints and keys, and cases and receipts for authenticated clients. */
 package org.chancery.console.api;

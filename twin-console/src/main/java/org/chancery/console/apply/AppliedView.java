@@ -21,7 +21,7 @@ import org.chancery.console.shell.Screen;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 
-/** What an applicant keeps: the number, what happens next, and by when. Its address can be opened again. */
+/** Confirms an application with its case number, next steps and due dates. The URL can be bookmarked. */
 @Route("applied")
 @RolesAllowed("APPLICANT")
 public class AppliedView extends Screen implements HasUrlParameter<String> {
@@ -62,7 +62,7 @@ public class AppliedView extends Screen implements HasUrlParameter<String> {
         add(follow);
     }
 
-    /** The steps as the service tells them under {@code next.1}, {@code next.2} …, else as every service has them. */
+    /** Lists the service's texts {@code next.1}, {@code next.2} …, or the default steps if it has none. */
     private OrderedList next(String definitionId) {
         var told = texts.of(definitionId, getLocale());
         OrderedList list = new OrderedList();

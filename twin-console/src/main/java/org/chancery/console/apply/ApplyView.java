@@ -19,8 +19,8 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Models;
 
 /**
- * The form of one service. Sent twice, by a double click, after a lost answer or from a page that another node brought
- * back, it still files one application.
+ * The application form of a service. Submission is idempotent across double clicks, lost responses and pages restored
+ * by another node.
  */
 @Route("apply/form")
 @RolesAllowed("APPLICANT")
@@ -61,7 +61,7 @@ public class ApplyView extends Screen implements HasUrlParameter<String> {
                         texts.of(service.definitionId(), getLocale()),
                         t("apply.send"),
                         values -> file(service, values))
-                .repeatable(); // the same once-only key goes with each sending
+                .repeatable(); // every submission carries the same idempotency key
         add(form);
     }
 

@@ -14,7 +14,7 @@ import org.chancery.console.shell.Screen;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Models;
 
-/** The services one may apply for. */
+/** Lists the services that an applicant can apply for. */
 @Route("apply")
 @RolesAllowed("APPLICANT")
 public class ServicesView extends Screen {

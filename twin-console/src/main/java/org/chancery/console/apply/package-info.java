@@ -1,2 +1,2 @@
-/** Applying for a service: choose it, fill in its form, be told what happens next. */
+/** Views for applying for a service: the catalogue, the form and the confirmation. */
 package org.chancery.console.apply;

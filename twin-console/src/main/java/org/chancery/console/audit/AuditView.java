@@ -31,7 +31,7 @@ import org.chancery.engine.Shards;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Rebuilds the state of a shard from its ledger and names every cell of the live database that differs. */
+/** Rebuilds a shard's state from its ledger and lists every cell of the live database that differs. */
 @Route("audit")
 @RolesAllowed({"AUDITOR", "ADMINISTRATOR"})
 public class AuditView extends Screen implements BeforeEnterObserver {
@@ -98,7 +98,7 @@ public class AuditView extends Screen implements BeforeEnterObserver {
         result.add(new Paragraph(t("audit.running")), progress);
     }
 
-    /** On the audit's thread; the screen's lock keeps it waiting until {@link #start} is done. */
+    /** Called on the audit thread. The session lock delays the update until {@link #start} has returned. */
     private void tell(UI ui, Engine audited, NodeAudit.Outcome outcome, Locale locale) {
         Command answer = switch (outcome) {
             case NodeAudit.Outcome.Compared compared -> () -> show(compared.report());
@@ -109,7 +109,7 @@ public class AuditView extends Screen implements BeforeEnterObserver {
         };
         try {
             ui.access(() -> {
-                if (audited == engine) { // it must not stand under the name of another shard
+                if (audited == engine) { // discard the result if the user has switched shards
                     answer.execute();
                 }
             });

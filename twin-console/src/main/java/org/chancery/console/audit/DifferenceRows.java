@@ -6,17 +6,17 @@ import org.chancery.console.shell.Rows;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.ledger.Harmless;
 
-/** Cells in which the live database is not what the ledger says. */
+/** A table of the cells in which the live database differs from the ledger. */
 class DifferenceRows extends Rows {
 
     private static final long serialVersionUID = 1;
 
-    /** More rows than this would help nobody on a screen; the command lists all. */
+    /** More rows are not useful on screen; the audit command lists them all. */
     private static final int SHOWN = 500;
 
     DifferenceRows(String caption, List<String> columns, List<Difference> differences) {
         super(caption, columns);
-        // Long values make the table scroll, and it has no link through which the keyboard could reach it.
+        // Make the table focusable: long values make it scroll, and it has no links for the keyboard to reach.
         getElement()
                 .setAttribute("tabindex", "0")
                 .setAttribute("role", "region")

@@ -19,7 +19,7 @@ import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Integrity;
 
-/** What the node finds by itself: how far it has compared, each cell that differs, and restoring them. */
+/** Shows the progress of the background integrity scan and the differing cells, and offers to restore them. */
 class IntegrityPanel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -48,7 +48,7 @@ class IntegrityPanel extends Section {
         facts.removeAll();
         facts.add(facts(now));
         List<Difference> differences = integrity.differences(SignedIn.actor());
-        if (!differences.equals(shown)) { // what somebody types there stays
+        if (!differences.equals(shown)) { // redraw only on change, to preserve typed input
             shown = differences;
             alarm.removeAll();
             if (!differences.isEmpty()) {

@@ -11,7 +11,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.springframework.stereotype.Component;
 
-/** The node's audit, one at a time: each rebuilds the whole state. It ends with an answer, whatever goes wrong. */
+/** Runs one audit at a time on this node, since each rebuilds the whole state. Always reports an outcome. */
 @Component
 class NodeAudit {
 
@@ -22,7 +22,7 @@ class NodeAudit {
         this.clock = clock;
     }
 
-    /** How an audit ended. */
+    /** The outcome of an audit. */
     sealed interface Outcome {
 
         record Compared(AuditReport report) implements Outcome {}
@@ -31,11 +31,11 @@ class NodeAudit {
     }
 
     /**
-     * Begins an audit on a thread of its own.
+     * Starts an audit on a new thread.
      *
-     * @param engine of the shard that is audited
-     * @param told called once on that thread, when another audit may begin
-     * @return since when another audit runs; then none was begun. Empty if this one was
+     * @param engine the engine of the shard to audit
+     * @param told called once on that thread, at a point when another audit may start
+     * @return empty if the audit was started; otherwise the start time of the audit already running
      */
     Optional<Instant> begin(Engine engine, Actor actor, Consumer<Outcome> told) {
         Instant now = clock.instant();
@@ -58,7 +58,7 @@ class NodeAudit {
             outcome = new Outcome.Compared(engine.audit(actor));
         } catch (EngineException refusal) {
             outcome = new Outcome.Refused(refusal);
-        } catch (RuntimeException | Error failure) { // whoever waits must be told, and the log names it
+        } catch (RuntimeException | Error failure) { // the caller must always get an outcome; the cause is logged
             outcome = new Outcome.Refused(new EngineException.Failed("audit", failure));
         } finally {
             running.set(null);

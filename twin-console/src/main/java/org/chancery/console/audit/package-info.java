@@ -1,2 +1,2 @@
-/** Comparing the live database with the ledger. */
+/** Views for comparing the live database with the ledger. */
 package org.chancery.console.audit;

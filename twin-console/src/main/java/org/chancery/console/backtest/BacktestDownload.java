@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The list as a file, the same in every language: a row for each difference, and one for a doubt. */
+/** Exports backtest results as language-neutral CSV, with one row per difference or uncertainty. */
 @RestController
 class BacktestDownload {
 

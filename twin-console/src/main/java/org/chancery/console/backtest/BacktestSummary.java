@@ -10,7 +10,7 @@ import org.chancery.engine.Backtests;
 import org.chancery.engine.Backtests.Summary;
 import org.chancery.engine.Backtests.Verdict;
 
-/** What a backtest found, in a sentence and five figures. */
+/** Summarises a backtest in one sentence and five counts. */
 public class BacktestSummary extends Div {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ public class BacktestSummary extends Div {
         this(summary, Optional.empty());
     }
 
-    /** @param whole adds how many outcomes change, and the median change of duration */
+    /** @param whole if present, adds the number of changed outcomes and the median change in duration */
     BacktestSummary(Summary summary, Optional<Backtests.Result> whole) {
         addClassName("backtest-summary");
         Paragraph headline = new Paragraph(headline(summary, whole));

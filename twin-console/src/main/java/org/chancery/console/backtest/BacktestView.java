@@ -25,7 +25,7 @@ import org.chancery.engine.Backtests;
 import org.chancery.engine.Backtests.Run;
 import org.chancery.engine.EngineException;
 
-/** Whom a draft would have affected. A run goes on when the page is left, and is found again on return. */
+/** Shows which past cases a draft would have affected. A run continues if the user leaves, and reappears on return. */
 @Route("workbench/backtest")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class BacktestView extends DraftScreen {
@@ -76,7 +76,7 @@ public class BacktestView extends DraftScreen {
         });
     }
 
-    /** @param awaited whether this person waits for it, and is led to what there is to see */
+    /** @param awaited whether the user is waiting for the run, so that focus should move to it */
     private void show(Optional<Run> last, boolean awaited) {
         found.removeAll();
         order.allow(last.filter(run -> run.state() == Backtests.State.RUNNING).isEmpty());
@@ -120,7 +120,7 @@ public class BacktestView extends DraftScreen {
         follow(UI.getCurrent(), run, progress, words, awaited);
     }
 
-    /** Until it is over, or something else stands in its place. */
+    /** Polls until the run ends or the progress bar is replaced. */
     private void follow(UI ui, Run run, Div progress, Span words, boolean awaited) {
         progress.getElement()
                 .getChild(0)
@@ -143,12 +143,12 @@ public class BacktestView extends DraftScreen {
                     }
                 });
             } catch (UIDetachedException gone) {
-                return; // the run goes on without this page
+                return; // the run continues without this page
             }
         });
     }
 
-    /** What was said before stays. */
+    /** Runs a read and shows any error, without first clearing the current banner. */
     private void attemptQuietly(Runnable reading) {
         try {
             reading.run();

@@ -22,7 +22,7 @@ import org.chancery.engine.Backtests.Kind;
 import org.chancery.engine.Decision;
 import org.chancery.engine.ModelFiles;
 
-/** What a backtest found in one language, with the names that the draft gives things, or else the version in force. */
+/** Formats backtest results in one language, using the names in the draft or, failing that, the active version. */
 final class BacktestWords {
 
     private final Map<String, String> texts;
@@ -32,7 +32,7 @@ final class BacktestWords {
     private final Map<String, DiagramNames.Way> ways = new HashMap<>();
     private final List<Decision> decisions = new ArrayList<>();
 
-    /** @param texts the service's own */
+    /** @param texts the service's texts */
     BacktestWords(ModelFiles inForce, ModelFiles draft, Map<String, String> texts, OfficeTime time, Locale locale) {
         this.texts = texts;
         this.time = time;
@@ -46,7 +46,7 @@ final class BacktestWords {
         }
     }
 
-    /** What it is that changes. */
+    /** Describes the subject of a change. */
     String of(Change change) {
         String subject = change.subject();
         return t(

@@ -22,7 +22,7 @@ import org.chancery.engine.Backtests.Result;
 import org.chancery.engine.Backtests.Run;
 import org.chancery.engine.Backtests.Verdict;
 
-/** The cases that are not the same, each with before and after. */
+/** Lists the changed and undecided cases, with their values before and after. */
 class CaseList extends Section {
 
     private static final long serialVersionUID = 1;
@@ -39,7 +39,7 @@ class CaseList extends Section {
         List<Case> all = bench.workbench().backtests().cases(open.actor(), run.id());
         H2 title = new H2(getTranslation("backtest.cases"));
         add(title, choices(result, all, listing.only()));
-        if (listing.asked()) { // the link that was followed is drawn anew
+        if (listing.asked()) { // restore focus, since the clicked link is redrawn
             title.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
         }
         int concealed = result.summary().changed() + result.summary().undecided() - all.size();

@@ -18,13 +18,13 @@ import org.chancery.engine.Backtests.Count;
 import org.chancery.engine.Backtests.Result;
 import org.chancery.engine.Backtests.Run;
 
-/** All that a finished run found. */
+/** Shows the full result of a finished backtest. */
 class Findings extends Div {
 
     private static final long serialVersionUID = 1;
     private static final int MOST_ROWS = 50;
 
-    /** @param awaited whether it has just ended before this person's eyes */
+    /** @param awaited whether the run has just finished while the user was watching */
     Findings(Bench bench, OpenDraft draft, Run run, Listing listing, boolean awaited) {
         Result result = run.result().orElseThrow();
         BacktestWords words = new BacktestWords(

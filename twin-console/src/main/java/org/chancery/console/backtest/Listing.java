@@ -7,11 +7,11 @@ import org.chancery.engine.Backtests.Case;
 import org.chancery.engine.Backtests.Change;
 
 /**
- * Which cases the list shows, as the address holds it.
+ * The filter and page of the case list, as given in the URL.
  *
- * @param only the name of a verdict, the {@linkplain #key key} of a change, or empty for all
- * @param page from 1
- * @param asked whether the address says anything of it
+ * @param only a verdict name, the {@linkplain #key key} of a change, or empty for all cases
+ * @param page one-based page number
+ * @param asked whether the URL specifies a page
  */
 record Listing(String only, int page, boolean asked) {
 

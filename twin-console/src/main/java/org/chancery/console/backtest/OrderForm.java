@@ -13,13 +13,13 @@ import org.chancery.console.shell.Choice;
 import org.chancery.console.shell.Tick;
 import org.chancery.engine.Backtests;
 
-/** Which past cases are to be tried. */
+/** A form for selecting the past cases to backtest. */
 class OrderForm extends Div {
 
     private static final long serialVersionUID = 1;
     private static final String EVER = "0";
 
-    /** @param days how far back; 0 for ever */
+    /** @param days number of days to look back; 0 for no limit */
     record Chosen(int days, int most, boolean open) {
 
         Instant since(Instant now) {

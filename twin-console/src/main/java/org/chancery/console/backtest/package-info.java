@@ -1,2 +1,2 @@
-/** A draft held against past cases: the run with its progress, what would change, and for whom. */
+/** Views for testing a draft against past cases: progress, changes and affected cases. */
 package org.chancery.console.backtest;

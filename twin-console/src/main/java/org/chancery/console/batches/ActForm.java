@@ -14,7 +14,7 @@ import org.chancery.console.shell.Notice;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Operations.Ground;
 
-/** One act of an operator: what it will do, on which ground, and why it was refused. What was entered stays. */
+/** A form for one operator action: describes its effect, asks for a reason and shows errors without losing input. */
 public class ActForm extends Section {
 
     private static final long serialVersionUID = 1;
@@ -36,8 +36,8 @@ public class ActForm extends Section {
     private String definitionId = "";
 
     /**
-     * @param title says the act, on the heading and on the button that does it
-     * @param act may throw an {@link EngineException}; if it does not, the form goes
+     * @param title the action's name, for the heading and the submit button
+     * @param act may throw an {@link EngineException}; otherwise the form closes
      */
     public ActForm(Workshop workshop, String title, Consumer<Ground> act, Component... content) {
         this.workshop = workshop;
@@ -53,7 +53,7 @@ public class ActForm extends Section {
         add(heading, body, ground, last, problem, Workshop.styled(buttons, "links"));
     }
 
-    /** For what cannot be taken back: this word has to be typed. */
+    /** Requires the user to type this word; for irreversible actions. */
     public ActForm confirmedBy(String typed) {
         wanted = typed;
         word = Optional.of(Field.line("act-word", getTranslation("act.word", typed), ""));
@@ -61,20 +61,20 @@ public class ActForm extends Section {
         return this;
     }
 
-    /** For an act on a ground that somebody has chosen before: it is shown, and not asked for. */
+    /** Displays a previously chosen reason instead of asking for one. */
     ActForm on(Ground given) {
         settled = Optional.of(given);
         replace(ground, new Facts().fact(getTranslation("act.ground"), getTranslation("act.ground." + given)));
         return this;
     }
 
-    /** Refusals name elements of this definition. */
+    /** Sets the process definition used to resolve element names in errors. */
     public ActForm about(String definition) {
         definitionId = definition;
         return this;
     }
 
-    /** In place of whatever form stood there; the keyboard goes with it, and back when it is left. */
+    /** Replaces the container's content with this form and focuses it. Closing the form restores the focus. */
     public void openIn(Div place) {
         place.removeAll();
         place.add(this);

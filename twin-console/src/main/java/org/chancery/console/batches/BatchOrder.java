@@ -20,15 +20,15 @@ import org.chancery.engine.Operations.DryRun;
 import org.chancery.engine.Operations.Ground;
 import org.chancery.engine.Operations.Request;
 
-/** The dry run of a request, and the form that orders just what it shows. */
+/** Shows the dry run of a batch request, with a form that starts a batch for exactly those items. */
 public record BatchOrder(Workshop workshop, Div place) {
 
-    /** @param definitionId whose elements a refusal may name */
+    /** @param definitionId the definition used to resolve element names in errors */
     public void open(Request request, String service, String definitionId) {
         open(request, service, definitionId, Optional.empty());
     }
 
-    /** @param ground on which it is ordered, if that is not to be chosen */
+    /** @param ground a fixed reason, or empty to let the user choose */
     void open(Request request, String service, String definitionId, Optional<Ground> ground) {
         Locale locale = UI.getCurrent().getLocale();
         place.removeAll();
@@ -66,7 +66,7 @@ public record BatchOrder(Workshop workshop, Div place) {
                 .collect(Collectors.joining("\n"));
         Pre list = Workshop.styled(new Pre(numbers), "long-list");
         list.getElement().setAttribute("tabindex", "0");
-        // one id for this form: sent twice, it is one batch
+        // one id per form, so that submitting twice creates one batch
         String id = UUID.randomUUID().toString();
         ActForm form = new ActForm(
                 workshop,

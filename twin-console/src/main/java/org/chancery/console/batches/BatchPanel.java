@@ -24,7 +24,7 @@ import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.State;
 import org.chancery.engine.Operations.Steering;
 
-/** One batch while it is worked off. Only what has changed is drawn anew: its buttons must not slip away. */
+/** Shows a batch as it runs. Only changed parts are redrawn, so that buttons do not vanish during a click. */
 class BatchPanel extends Div {
 
     private static final long serialVersionUID = 1;
@@ -81,13 +81,13 @@ class BatchPanel extends Div {
         }
     }
 
-    /** Only what is offered: the engine checks. */
+    /** Only decides what the UI offers; the engine enforces permissions. */
     private static boolean mayOrder(Act act) {
         return SignedIn.actor().is(Role.ADMINISTRATOR)
                 || SignedIn.actor().is(act.records() ? Role.AUDITOR : Role.PROCESS_OPERATOR);
     }
 
-    /** Once it is over: to what it had no room for, and to the next step of recording what it has done. */
+    /** Once the batch ends, offers a batch for the remaining items and the next step in recording its changes. */
     private void leadOn(Batch batch) {
         next.removeAll();
         if (batch.state() == State.RUNNING || batch.state() == State.PAUSED) {
@@ -123,7 +123,7 @@ class BatchPanel extends Div {
                     refresh();
                 },
                 new Paragraph(getTranslation("batch.steer." + how + ".text")));
-        // both persons have to record the same ground in all cases
+        // both approvers must record the same reason for all cases
         boolean settled = how == Steering.REPEAT && batch.request().act().records();
         (settled ? form.on(batch.ground()) : form).openIn(acting);
     }
@@ -145,7 +145,7 @@ class BatchPanel extends Div {
         }
     }
 
-    /** An auditor changes no case by hand, and is led to its own page. */
+    /** Auditors cannot intervene in a case, so they get a link to the case page instead. */
     private static Component link(String number) {
         return number.isEmpty() || mayOrder(Act.RETRY)
                 ? Workshop.link(number)

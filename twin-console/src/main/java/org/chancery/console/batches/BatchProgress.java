@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
 import org.chancery.engine.Operations.Batch;
 
-/** How far a batch has come, as a bar and in words. */
+/** Shows a batch's progress as a bar and as text. */
 class BatchProgress extends Div {
 
     private static final long serialVersionUID = 1;

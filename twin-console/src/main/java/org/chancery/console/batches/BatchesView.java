@@ -20,7 +20,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Operations.Batch;
 import org.chancery.engine.Shards;
 
-/** The newest batches, or the one whose id the address holds. */
+/** Lists the latest batches, or shows the batch whose id is in the URL. */
 @Route("batches")
 @RolesAllowed({"PROCESS_OPERATOR", "AUDITOR", "ADMINISTRATOR"})
 public class BatchesView extends Screen implements BeforeEnterObserver {
@@ -32,7 +32,7 @@ public class BatchesView extends Screen implements BeforeEnterObserver {
     private final Div head = new Div();
     private transient Runnable refresh = () -> {};
 
-    /** What the rows were drawn from, but for the progress, which changes in place. */
+    /** The ids and states of the rendered rows. Progress is updated in place. */
     private transient List<String> drawn = List.of();
 
     private final transient Map<String, BatchProgress> bars = new HashMap<>();

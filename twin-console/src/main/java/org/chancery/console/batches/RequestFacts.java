@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.chancery.console.shell.Facts;
 import org.chancery.engine.Operations.Request;
 
-/** All that a request says: the same before it is ordered and afterwards. */
+/** Describes a batch request, in the same way before and after it is started. */
 class RequestFacts extends Facts {
 
     private static final long serialVersionUID = 1;

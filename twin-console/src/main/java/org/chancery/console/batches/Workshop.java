@@ -15,14 +15,14 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Operations;
 
-/** What every screen of process operators asks, and the names by which it calls things. */
+/** Services and name lookups shared by the process administration views. */
 public record Workshop(Engine engine, ModelTexts texts, Refusals refusals, People people, OfficeTime time) {
 
     public Operations operations() {
         return engine.workplace().operations();
     }
 
-    /** Its title, or else its key. */
+    /** Returns the service's title, or its key if it has none. */
     public String service(String key, Locale locale) {
         return engine.models().services().stream()
                 .filter(service -> service.key().equals(key))
@@ -35,14 +35,14 @@ public record Workshop(Engine engine, ModelTexts texts, Refusals refusals, Peopl
                 .orElse(key);
     }
 
-    /** Its name, or else its id. */
+    /** Returns the element's name, or its id if it has none. */
     public String element(String definitionId, String element, Locale locale) {
         return texts.named(definitionId, element, locale)
                 .filter(name -> !name.isBlank())
                 .orElse(element);
     }
 
-    /** The text of a refusal that may name an element of this definition. */
+    /** Formats an error message that may name an element of this definition. */
     public String refusal(String code, String definitionId, String element, Locale locale) {
         return refusals.text(code, Map.of("element", element(definitionId, element, locale)), Map.of(), locale);
     }
@@ -52,7 +52,7 @@ public record Workshop(Engine engine, ModelTexts texts, Refusals refusals, Peopl
         return people.name(personId, locale).orElseGet(() -> on.getTranslation(people.unnamed(personId)));
     }
 
-    /** Leads to where the case is changed by hand; a dash for a process that belongs to no case. */
+    /** Returns a link to the case's intervention view, or a dash for a process without a case. */
     public static Component link(String caseNumber) {
         if (caseNumber.isEmpty()) {
             return new Span("–");

@@ -1,2 +1,2 @@
-/** Acts of process operators on many cases at once: the dry run, the order, the progress. */
+/** Batch operations for process operators: dry run, start and progress. */
 package org.chancery.console.batches;

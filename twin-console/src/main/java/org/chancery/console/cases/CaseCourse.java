@@ -17,7 +17,7 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
-/** Beside a task: where its case stands in which model, and how it came there. It keeps itself current. */
+/** Shows the model, current position and history of a task's case next to the task. Refreshes automatically. */
 public class CaseCourse extends Section {
 
     private static final long serialVersionUID = 1;
@@ -49,7 +49,7 @@ public class CaseCourse extends Section {
         live.refresh(this, this::show);
     }
 
-    /** The steps so far, to be placed apart from the diagram. */
+    /** Returns the history section, to be placed separately from the diagram. */
     public Component trail() {
         return trail;
     }
@@ -61,7 +61,7 @@ public class CaseCourse extends Section {
                 show(engine.cases().view(SignedIn.actor(), number), now);
                 shown = Optional.of(now);
             }
-        } catch (EngineException refusal) { // the form beside it must stand meanwhile
+        } catch (EngineException refusal) { // the task form next to it must remain usable
             shown = Optional.empty();
             model.setText(getTranslation("papers.course.unread"));
         }

@@ -7,7 +7,7 @@ import org.chancery.console.shell.ModelTexts;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 
-/** The model of a case, with where it stands and what it has passed. */
+/** Shows a case's model with its current and completed elements. */
 class CaseDiagram extends Div {
 
     private static final long serialVersionUID = 1;

@@ -10,7 +10,7 @@ import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.ModelTexts;
 import org.chancery.engine.Cases;
 
-/** What was entered and decided in a case, as far as the reader may see it. */
+/** Shows the data entered and decided in a case, as far as the user may see it. */
 class CaseFacts extends Section {
 
     private static final long serialVersionUID = 1;

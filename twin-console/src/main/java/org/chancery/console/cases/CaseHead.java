@@ -10,7 +10,7 @@ import org.chancery.console.shell.ShardAddress;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Shards;
 
-/** What a case is called, its public status and its dates. */
+/** Shows a case's title, public status and dates. */
 class CaseHead extends Div {
 
     private static final long serialVersionUID = 1;

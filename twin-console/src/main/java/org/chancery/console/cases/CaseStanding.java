@@ -17,7 +17,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Tasks;
 
-/** Where a case stands, in words, and what the reader has to do in it. */
+/** Describes a case's current steps and links to the user's tasks in it. */
 class CaseStanding extends Div {
 
     private static final long serialVersionUID = 1;
@@ -29,7 +29,7 @@ class CaseStanding extends Div {
         addClassName("standing");
     }
 
-    /** @param present whether the case is shown as it stands, and not as it stood */
+    /** @param present whether the current state is shown, rather than a past one */
     void show(Cases.View view, Elements elements, List<Tasks.Task> mine, boolean present) {
         removeAll();
         add(new H2(getTranslation(present ? "case.where" : "case.past.where")));

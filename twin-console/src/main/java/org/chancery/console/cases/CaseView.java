@@ -36,14 +36,14 @@ import org.chancery.engine.Seals;
 import org.chancery.engine.Shards;
 import org.chancery.engine.Tasks;
 
-/** One case: where it stands, what is known of it, and every step with its place in the ledger. */
+/** Shows a case: its status, its data and each step with its ledger entry. */
 @Route("case")
 @PermitAll
 public class CaseView extends Screen implements HasUrlParameter<String> {
 
     private static final long serialVersionUID = 1;
 
-    /** Of a case as it stands. */
+    /** Selects the current state of a case. */
     static final long NOW = -1;
 
     private record Shown(long at, Cases.View view, List<Cases.Step> steps, List<Tasks.Task> mine, Seals.Seal seal) {
@@ -133,13 +133,13 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         typed = new TypedGrounds();
         told = NOW;
         past.removeAll();
-        shown = null; // drawn anew, also if the address is the same
+        shown = null; // force a redraw, even if the URL is unchanged
         papers.removeAll();
         show();
         if (at == NOW) {
             papers.add(folders.panel(number, H2::new));
         } else {
-            // the link to it stands far below
+            // the link that leads here is far down the page
             past.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
         }
     }
@@ -151,7 +151,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         return Long.parseLong(text);
     }
 
-    /** Whatever changed anywhere calls this: what is on the screen is left alone, unless this case has changed. */
+    /** Called on every change in the system. Redraws only if this case has changed. */
     private void show() {
         Cases.View view = at == NOW
                 ? engine.cases().view(SignedIn.actor(), number)
@@ -167,7 +167,7 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         if (before == null || !now.equals(before.with(now.seal()))) {
             show(now);
         } else if (!now.equals(before)) {
-            // Witnesses sign all the time, and a link that is drawn anew under the pointer loses its click.
+            // Witnesses sign constantly, and redrawing a link under the pointer would lose the click.
             past(now);
             seal(view, now.seal());
         }
@@ -193,8 +193,8 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     }
 
     /**
-     * Of an earlier moment it is said that it is one, and nothing is offered that only makes sense now. What stands there
-     * already is left alone: it is read aloud whenever it appears.
+     * Marks a past state with a banner and hides actions that apply only to the current state. An unchanged banner is
+     * not redrawn, because screen readers would announce it again.
      */
     private void past(Shown now) {
         seals.setVisible(now.at() == NOW);

@@ -27,7 +27,7 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Shards;
 
-/** The cases a person may see, newest first. The address holds what was searched for and the page. */
+/** Lists the cases that the user may see, newest first. The search text and page are in the URL. */
 @Route("cases")
 @PermitAll
 public class CasesView extends Screen implements BeforeEnterObserver {
@@ -87,7 +87,7 @@ public class CasesView extends Screen implements BeforeEnterObserver {
 
     private void show() {
         list.removeAll();
-        // one more than shown tells whether there is a next page
+        // fetch one extra row to detect a next page
         List<Cases.Summary> found = engine.cases().list(SignedIn.actor(), query, page * PAGE, PAGE + 1);
         if (found.isEmpty()) {
             list.add(empty());

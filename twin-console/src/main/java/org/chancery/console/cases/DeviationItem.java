@@ -20,12 +20,12 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Seals;
 import org.chancery.ledger.Harmless;
 
-/** One finding of a case; who may record it gives its ground here, or confirms what another one gave. */
+/** Shows one finding of a case. Authorised users can propose a reason for it or confirm another user's proposal. */
 class DeviationItem extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** What the items of a case share. */
+    /** State shared by all items of a case. */
     record Shared(
             Seals seals,
             String number,
@@ -59,19 +59,19 @@ class DeviationItem extends Div {
         }
     }
 
-    /** Whether it is about this place, of a case of the same name under the same model. */
+    /** Returns whether this item is for the same location, case number and model. */
     boolean isOf(Seals.Place place, Shared another) {
         return remark.place().equals(place)
                 && with.number().equals(another.number())
                 && with.definitionId().equals(another.definitionId());
     }
 
-    /** Whether it shows this as it stands now. */
+    /** Returns whether this item already shows the given state of the finding. */
     boolean shows(Seals.Remark now) {
         return remark.equals(now);
     }
 
-    /** For whoever holds it against a certificate: the sentence as witnesses sign it. */
+    /** Shows the text exactly as witnesses sign it, for comparison with a certificate. */
     private Paragraph signed() {
         Paragraph raw =
                 new Paragraph(new Code(Harmless.of(remark.words().get("en").plain())));

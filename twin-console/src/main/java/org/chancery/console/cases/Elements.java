@@ -11,12 +11,12 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * What the elements of a process are, for telling a case in words. A reader wants to know whose turn it is and what was
- * done, so clocks that only run and gateways where finished branches wait must not be told as steps.
+ * Classifies process elements for describing a case. Users want to know who acts next and what was done, so running
+ * timers and joining gateways are not shown as steps.
  *
- * @param kinds element id to its BPMN 2.0 name, as {@code userTask}; {@code innerEvent} for start and end events of
- *     subprocesses
- * @param clocks ids of events that wait for a time or a condition, and act only if nobody else does before
+ * @param kinds maps element ids to BPMN 2.0 names such as {@code userTask}, with {@code innerEvent} for the start and
+ *     end events of subprocesses
+ * @param clocks ids of timer and conditional events, which fire only if nothing else happens first
  */
 record Elements(Map<String, String> kinds, Set<String> clocks) {
 
@@ -27,7 +27,7 @@ record Elements(Map<String, String> kinds, Set<String> clocks) {
     private static final Set<String> HAPPENS =
             Set.of("startEvent", "endEvent", "boundaryEvent", "intermediateCatchEvent");
 
-    /** @return what the process has; nothing if the text is not well-formed XML */
+    /** @return the classified elements; none if the XML is malformed */
     static Elements in(String bpmn) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -59,23 +59,23 @@ record Elements(Map<String, String> kinds, Set<String> clocks) {
         }
     }
 
-    /** Whether a token that stands there only waits: for a clock, or for the other branches. */
+    /** Returns whether a token at this element is only waiting for a timer, a condition or other branches. */
     boolean onlyWaits(String id) {
         return clocks.contains(id) || kinds.getOrDefault(id, "").endsWith("Gateway");
     }
 
-    /** Whether its end is told: work that was done, or an event that happened. */
+    /** Returns whether the element's end is shown: a completed task, or an event that occurred. */
     boolean tellsEnd(String id) {
         String kind = kinds.getOrDefault(id, "");
         return WORK.contains(kind) || HAPPENS.contains(kind);
     }
 
-    /** Whether its beginning is told: somebody now has to act. */
+    /** Returns whether the element's start is shown, because a user now has to act. */
     boolean tellsBeginning(String id) {
         return kinds.getOrDefault(id, "").equals("userTask");
     }
 
-    /** Whether it can be called off; a clock that is stopped did not run out, which needs no telling. */
+    /** Returns whether the element's cancellation is shown. A cancelled timer never fired, so it is omitted. */
     boolean tellsCancelling(String id) {
         return WORK.contains(kinds.getOrDefault(id, ""));
     }

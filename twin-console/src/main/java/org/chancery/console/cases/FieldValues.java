@@ -12,16 +12,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Puts what a case's fields hold into words: a choice by its label, several in a row, the entries of a list line by
- * line.
+ * Formats case field values: options by their label, multiple values inline, and list entries one per line.
  *
- * @param texts texts of the model: {@code option.<key>.<value>} and {@code field.<key>}
- * @param words texts of the console by key
+ * @param texts the model's texts, {@code option.<key>.<value>} and {@code field.<key>}
+ * @param words looks up console messages by key
  */
 public record FieldValues(Map<String, String> texts, Function<String, String> words) {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    /** An amount of money has two decimals; a number without is as often a code of somebody or something. */
+    /** Matches monetary amounts by their two decimals; numbers without decimals are often identifiers. */
     private static final Pattern AMOUNT = Pattern.compile("-?\\d{4,15}\\.\\d{2}");
 
     private static final Pattern THREES = Pattern.compile("(?<=\\d)(?=(\\d{3})+$)");
@@ -33,7 +32,7 @@ public record FieldValues(Map<String, String> texts, Function<String, String> wo
                 list(shown, field, JSON.readTree(value));
                 return shown;
             } catch (JacksonException notJson) {
-                shown.removeAll(); // somebody typed brackets
+                shown.removeAll(); // plain text in brackets
             }
         }
         shown.add(new Span(said(field, value)));
@@ -60,7 +59,7 @@ public record FieldValues(Map<String, String> texts, Function<String, String> wo
         }
     }
 
-    /** One value that is no list. */
+    /** Formats a single, non-list value. */
     public String said(String field, String value) {
         String label = texts.get("option." + field + "." + value);
         if (label != null) {
@@ -72,7 +71,7 @@ public record FieldValues(Map<String, String> texts, Function<String, String> wo
         return AMOUNT.matcher(value).matches() ? grouped(value) : value;
     }
 
-    /** Digits in threes, as far as the point; both languages of the console write it so. */
+    /** Inserts thousands separators, which are the same in both console languages. */
     private static String grouped(String amount) {
         int point = amount.indexOf('.');
         String whole = point < 0 ? amount : amount.substring(0, point);

@@ -14,12 +14,12 @@ import org.chancery.console.shell.Rows;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Cases;
 
-/** The steps of a case that operators did by hand, newest first, each with its place in the ledger. */
+/** Lists the manual interventions in a case, newest first, each with its ledger entry. */
 public class OperatorActs extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** @param steps the case's whole trail */
+    /** @param steps the case's full history */
     public OperatorActs(
             String number,
             String definitionId,
@@ -53,7 +53,7 @@ public class OperatorActs extends Div {
         add(rows);
     }
 
-    /** From a case's page to where it is changed by hand; not shown to those who may not. */
+    /** Returns a link to the case's intervention view, hidden from users without permission. */
     static Anchor link(String number) {
         Actor reader = SignedIn.actor();
         Anchor link = new Anchor("intervene?case=" + number);

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.Cases;
 import org.chancery.engine.Operations.Ground;
 
-/** Puts what a process operator did to a case into words: before, after, and on which ground. */
+/** Describes an operator's intervention in a case: the state before and after, and the reason. */
 record OperatorSteps(StepWords words) {
 
     private static final Set<String> TYPES = Set.of(
@@ -19,13 +19,13 @@ record OperatorSteps(StepWords words) {
         return TYPES.contains(step.transition());
     }
 
-    /** The ground of a deviation in words: a batch gives it as a code, a person as a text. */
+    /** Formats the reason for a deviation, which is a code if it came from a batch, or otherwise free text. */
     static String ground(String given, UnaryOperator<String> translation) {
         boolean coded = Stream.of(Ground.values()).map(Ground::name).anyMatch(given::equals);
         return coded ? translation.apply("act.ground." + given) : given;
     }
 
-    /** What follows the name of the act. */
+    /** Returns the text that follows the action's name. */
     String more(Cases.Step step) {
         Map<String, Object> details = step.details();
         String what = switch (step.transition()) {
@@ -46,7 +46,7 @@ record OperatorSteps(StepWords words) {
         return (what + " " + translate("trail.ground", translate("act.ground." + details.get("ground")))).strip();
     }
 
-    /** The values only to those who may know the field. */
+    /** Includes the values only if the user may see the field. */
     private String edited(Map<String, Object> details) {
         String name = String.valueOf(details.get("name"));
         String label = words.texts().of(words.definitionId(), words.locale()).getOrDefault("field." + name, name);

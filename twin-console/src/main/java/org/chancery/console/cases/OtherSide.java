@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.chancery.console.shell.ShardAddress;
 import org.chancery.engine.Cases;
 
-/** Where the other case recorded its part of a message. That record is public; the case itself is not shown. */
+/** The record in which the other case logged its side of a message. It is public, but that case is not shown. */
 record OtherSide(String shard, long entry) {
 
-    /** Empty for a step that names no such record. */
+    /** Returns empty if the step refers to no such record. */
     static Optional<OtherSide> of(Cases.Step step) {
         return step.transition().startsWith("message-")
                         && step.details().get("shard") instanceof String shard
@@ -17,7 +17,7 @@ record OtherSide(String shard, long entry) {
                 : Optional.empty();
     }
 
-    /** Address of the ledger's page on which it stands first. */
+    /** Returns the URL of the ledger page that starts with this record. */
     String inLedger() {
         Map<String, String> page = Map.of("before", String.valueOf(entry + 1));
         return "ledger?" + new ShardAddress(shard).query(page).getQueryString();

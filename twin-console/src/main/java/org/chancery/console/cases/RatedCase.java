@@ -16,7 +16,7 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Ratings;
 
-/** Beside the follow-up of a bad rating: the case that is to be put right. Not there for whom the engine does not tell. */
+/** Shows the rated case next to the follow-up of a poor rating. Hidden if the engine withholds it from the user. */
 public class RatedCase extends Section {
 
     private static final long serialVersionUID = 1;
@@ -27,7 +27,7 @@ public class RatedCase extends Section {
     private final transient Function<String, Component> heading;
     private transient Optional<Ratings.Subject> shown = Optional.empty();
 
-    /** @param heading makes one of the level at which this stands */
+    /** @param heading creates a heading of the appropriate level */
     public RatedCase(Engine engine, ModelTexts texts, OfficeTime time, Function<String, Component> heading) {
         this.heading = heading;
         this.ratings = engine.workplace().ratings();
@@ -37,7 +37,7 @@ public class RatedCase extends Section {
         setVisible(false);
     }
 
-    /** @param number of any case */
+    /** @param number the number of any case, not only a follow-up */
     public void show(String number) {
         Optional<Ratings.Subject> now = ratings.subject(SignedIn.actor(), number);
         if (!now.equals(shown)) {

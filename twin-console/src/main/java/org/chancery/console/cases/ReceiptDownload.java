@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** The receipt of one step, the certificates of the case, and the whole case as a page that proves itself, as files to keep. */
+/** Serves downloads of a step's receipt, a case's certificates and a self-verifying page for the whole case. */
 @RestController
 class ReceiptDownload {
 
@@ -41,7 +41,7 @@ class ReceiptDownload {
         try {
             Receipt receipt = engine.cases().receipt(SignedIn.actor(), number, leaf);
             return file(number, "-" + leaf + ".receipt", TEXT, receipt.text());
-        } catch (EngineException.NotPermitted hidden) { // looks like one that does not exist
+        } catch (EngineException.NotPermitted hidden) { // do not reveal that it exists
             throw new EngineException.NotFound("receipt", number);
         }
     }
@@ -53,7 +53,7 @@ class ReceiptDownload {
             String address = ServletUriComponentsBuilder.fromCurrentContextPath()
                     .path("/verify")
                     .toUriString();
-            // a page that knows no history proves itself under the present key all the same
+            // without the key history, the page still verifies under the current key
             String history = keyFile.history().orElse(LogKeys.UNCHANGED);
             return file(number, ".html", HTML, page.html(address, keyFile.main(), history, time.zone()));
         } catch (EngineException.NotPermitted hidden) {

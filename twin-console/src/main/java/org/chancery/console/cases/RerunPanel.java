@@ -20,7 +20,7 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Rerun;
 
-/** The button at a decision that has it evaluated again, and what came of that. */
+/** A button that re-evaluates a recorded decision, and the result. */
 class RerunPanel extends Div {
 
     private static final long serialVersionUID = 1;
@@ -30,8 +30,8 @@ class RerunPanel extends Div {
     private final Div found = new Div();
 
     /**
-     * @param texts the service's own
-     * @param nth which of the record's decisions, from 0
+     * @param texts the service's texts
+     * @param nth zero-based index of the decision in the record
      */
     RerunPanel(Engine engine, Map<String, String> texts, String number, long leaf, int nth) {
         this.engine = engine;

@@ -15,7 +15,7 @@ import org.chancery.console.shell.Rows;
 import org.chancery.engine.Seals;
 import org.chancery.ledger.Sealing;
 
-/** Whether a case is sealed: who has signed what and since when, what was found, and who recorded it. */
+/** Shows a case's certification: the signatures with their times, the findings and who recorded them. */
 class SealPanel extends Div {
 
     private static final long serialVersionUID = 1;
@@ -51,12 +51,12 @@ class SealPanel extends Div {
             add(findings);
         }
         show(seal.remarks(), with);
-        if (!seal.witnesses().isEmpty()) { // last, so that nobody's writing is moved by what they sign meanwhile
+        if (!seal.witnesses().isEmpty()) { // last, so that new signatures do not move a field while the user is typing
             add(new WitnessRows(seal.witnesses(), time));
         }
     }
 
-    /** What has not changed is left alone: somebody may be writing in it. */
+    /** Leaves unchanged items in place, because the user may be typing in one. */
     private void show(List<Seals.Remark> remarks, DeviationItem.Shared with) {
         boolean same = remarks.size() == items.size()
                 && IntStream.range(0, remarks.size())
@@ -85,7 +85,7 @@ class SealPanel extends Div {
         String since =
                 seal.sealing().since().map(at -> time.second(at, getLocale())).orElse("");
         Notice notice = new Notice(kind, t("seal." + seal.state(), since), t("seal." + seal.state() + ".text"));
-        notice.getElement().setAttribute("role", "status"); // it stands here always; nothing has just gone wrong
+        notice.getElement().setAttribute("role", "status"); // a permanent status, not an alert
         notice.getElement().setAttribute("data-seal", seal.state().name());
         return notice;
     }
@@ -109,7 +109,7 @@ class SealPanel extends Div {
         return rows;
     }
 
-    /** What it has signed since and what does not count takes this back: both are facts. */
+    /** Shows the verdict, and any later signature that does not count and thereby retracts it. */
     private Span states(Sealing sealing, Sealing.Signature one) {
         String verdict = t("seal.verdict." + one.verdict());
         return new Span(sealing.takenBackBy(one.witness())

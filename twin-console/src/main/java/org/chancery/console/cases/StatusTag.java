@@ -3,7 +3,7 @@ package org.chancery.console.cases;
 import com.vaadin.flow.component.html.Span;
 import org.chancery.engine.Cases;
 
-/** What a case is to its public, in a word. */
+/** A tag that shows a case's public status. */
 public class StatusTag extends Span {
 
     private static final long serialVersionUID = 1;
@@ -14,7 +14,7 @@ public class StatusTag extends Span {
         setText(getTranslation("status." + status));
     }
 
-    /** In its service's own word, where there is one: a jam is neither granted nor refused. */
+    /** Uses the service's own label if it has one: a traffic jam is neither granted nor refused. */
     public StatusTag(Cases.Summary summary) {
         this(summary.status());
         String key = "outcome." + summary.service() + "." + summary.status();

@@ -16,10 +16,10 @@ import org.chancery.console.shell.OfficeTime;
 import org.chancery.engine.Cases;
 
 /**
- * Puts a step of a case into words.
+ * Formats a case step as text.
  *
- * @param definitionId the case's process
- * @param translation text of a key with parameters; the key itself if there is none
+ * @param definitionId the case's process definition
+ * @param translation translates a key with parameters, or returns the key if it is unknown
  */
 record StepWords(
         String definitionId,
@@ -28,7 +28,7 @@ record StepWords(
         Locale locale,
         BiFunction<String, Object[], String> translation) {
 
-    /** What a reader of the case wants to see at once. */
+    /** Transitions that are shown by default. */
     private static final Set<String> PLAIN = Set.of(
             "claimed",
             "released",
@@ -65,7 +65,7 @@ record StepWords(
             "erasure-confirmed",
             "erased");
 
-    /** Whether the step concerns the case and not only the machinery. */
+    /** Returns whether the step is relevant to the business case rather than purely technical. */
     static boolean isPlain(Cases.Step step, Elements elements) {
         return switch (step.transition()) {
             case "started" -> elements.tellsBeginning(step.element());
@@ -75,7 +75,7 @@ record StepWords(
         };
     }
 
-    /** For any reader: no names of facts, no codes. */
+    /** Formats the step for any user, without variable names or codes. */
     String plain(Cases.Step step) {
         if (OperatorSteps.tells(step)) {
             return told(step, new OperatorSteps(this).more(step));
@@ -106,7 +106,7 @@ record StepWords(
                 });
     }
 
-    /** The same with every fact that the record holds, by its name. */
+    /** Formats the step with all named details in its record. */
     String technical(Cases.Step step) {
         String facts = facts(step);
         String told = told(step, facts);
@@ -120,7 +120,7 @@ record StepWords(
         return (told.equals(key) ? step.transition() + " " + element : told).strip();
     }
 
-    /** By the model's text {@code message.NAME}, else by its name. */
+    /** Returns the model's text {@code message.NAME}, or otherwise the message's name. */
     private String message(Cases.Step step) {
         String name = String.valueOf(step.details().get("name"));
         return texts.of(definitionId, locale).getOrDefault("message." + name, name);
@@ -153,7 +153,7 @@ record StepWords(
         }
     }
 
-    /** Every fact as {@code name = value}, those inside others as {@code outer.inner = value}. */
+    /** Formats each detail as {@code name = value}, and nested ones as {@code outer.inner = value}. */
     static String facts(Cases.Step step) {
         return flat("", step.details()).collect(Collectors.joining(", "));
     }

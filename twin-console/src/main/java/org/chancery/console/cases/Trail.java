@@ -23,14 +23,14 @@ import org.chancery.engine.Cases;
 import org.chancery.engine.Engine;
 
 /**
- * The steps of a case. What was committed together stands together under its place in the ledger, with its receipt;
- * what concerns the machinery only (variables, decisions, technical states) is folded away.
+ * Lists a case's steps, grouped by ledger entry, each with its receipt. Technical details (variables, decisions,
+ * internal states) are collapsed.
  */
 class Trail extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** Of the case's address: the entry after which it is shown as it stood. */
+    /** URL parameter that selects the case's state after a given entry. */
     static final String AT = "at";
 
     private final transient StepWords words;
@@ -42,7 +42,7 @@ class Trail extends Div {
     private final String number;
     private final long shown;
 
-    /** @param shown the entry after which the case is shown; none has it if that is now */
+    /** @param shown the entry whose state is displayed; matches no entry for the current state */
     Trail(
             String number,
             long shown,
@@ -133,7 +133,7 @@ class Trail extends Div {
         return links;
     }
 
-    /** Leads to the case as it stood after this entry, unless it is shown so. */
+    /** Links to the case's state after this entry, unless that state is already displayed. */
     private Component then(long leaf) {
         if (leaf == shown) {
             return new Span(getTranslation("trail.then.shown"));
@@ -144,7 +144,7 @@ class Trail extends Div {
         return then;
     }
 
-    /** The second person of an act: to whom a task went, or for whom a deputy acted. */
+    /** Names the other person in a step: the task's recipient, or the person a substitute acted for. */
     private String besides(Cases.Step step) {
         if (!(step.details().get("personId") instanceof String person)) {
             return "";

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.chancery.engine.Seals;
 
-/** Grounds that were typed and not sent, while the screen shows the same case: a change elsewhere draws it anew. */
+/** Preserves typed but unsent reasons across redraws while the view shows the same case. */
 class TypedGrounds {
 
     private final Map<Seals.Place, String> texts = new HashMap<>();

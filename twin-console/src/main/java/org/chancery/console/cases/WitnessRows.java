@@ -15,14 +15,14 @@ import org.chancery.engine.Witnessed;
 import org.chancery.engine.Witnessed.Stated;
 import org.chancery.ledger.JudgeSilence;
 
-/** How far each witness has cosigned the log and judged a case, and when: one row each. */
+/** Shows, per witness, how far it has cosigned the log and checked a case, and when. */
 class WitnessRows extends Div {
 
     private static final long serialVersionUID = 1;
 
     private final transient OfficeTime time;
 
-    /** Each has its own mark before the words, not only its colour. */
+    /** Each state has its own icon, so that it does not depend on colour alone. */
     private enum Mark {
         DONE,
         WAITS,

@@ -1,2 +1,2 @@
-/** Cases: the list, and one case with its diagram, facts, and every step with its place in the ledger. */
+/** Case views: the list, and a single case with its diagram, data and ledger history. */
 package org.chancery.console.cases;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.chancery.engine.Comparisons.Change;
 
-/** Changes in words, each with its severity, in the order given. Where there are none, it says so. */
+/** Lists changes with their severity in the given order, or states that there are none. */
 public class ChangeList extends Div {
 
     private static final long serialVersionUID = 1;
@@ -21,7 +21,7 @@ public class ChangeList extends Div {
         this(changes, Optional.empty());
     }
 
-    /** @param show if present, each sentence is a button that asks for its change to be shown */
+    /** @param show if present, each change is a button that calls it */
     ChangeList(List<Change> changes, Optional<Consumer<Change>> show) {
         addClassName("change-list");
         if (changes.isEmpty()) {

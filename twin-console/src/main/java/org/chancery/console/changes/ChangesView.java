@@ -12,7 +12,7 @@ import org.chancery.console.workbench.OpenDraft;
 import org.chancery.console.workbench.Tab;
 import org.chancery.engine.Edition;
 
-/** A draft as it stands against its base, or against the edition that the address names as {@code before}. */
+/** Compares a draft with its base, or with the revision in the URL parameter {@code before}. */
 @Route("workbench/changes")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ChangesView extends DraftScreen {

@@ -15,7 +15,7 @@ import org.chancery.console.workbench.Bench;
 import org.chancery.console.workbench.Tab;
 import org.chancery.engine.Edition;
 
-/** Any two editions, which the address names as {@code before} and {@code after}: it shows the same for ever. */
+/** Compares the revisions in the URL parameters {@code before} and {@code after}. The URL is a permalink. */
 @Route("workbench/compare")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class CompareView extends Screen implements BeforeEnterObserver {

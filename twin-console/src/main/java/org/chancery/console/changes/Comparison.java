@@ -11,14 +11,14 @@ import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.Comparisons.Severity;
 import org.chancery.engine.Edition;
 
-/** Two editions: how many changes there are of each severity, the list in words, and the files side by side. */
+/** Compares two revisions: change counts by severity, the list of changes and the files side by side. */
 class Comparison extends Div {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * @param severity name of the one that is listed; anything else for all
-     * @param address of this comparison with a severity's name, or with the empty text
+     * @param severity the name of the severity to list; any other value lists all
+     * @param address returns this comparison's URL for a severity name or an empty string
      */
     Comparison(
             Editions editions,

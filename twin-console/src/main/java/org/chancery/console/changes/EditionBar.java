@@ -14,14 +14,14 @@ import org.chancery.console.shell.Addresses;
 import org.chancery.console.shell.Choice;
 import org.chancery.engine.Edition;
 
-/** Which editions are compared, and the address that shows them to somebody else. */
+/** Selects the revisions to compare and offers a link for sharing the comparison. */
 class EditionBar extends Div {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * @param both whether the later one can be chosen too
-     * @param address of the comparison of two that were chosen
+     * @param both whether the later revision can also be selected
+     * @param address returns the URL that compares two selected revisions
      */
     EditionBar(
             Editions editions,
@@ -68,7 +68,7 @@ class EditionBar extends Div {
         NativeButton copy = new NativeButton(getTranslation("changes.copy"));
         copy.setId("copy-link");
         copy.addClassName("action");
-        // a browser lends its clipboard during the click alone, and not at all over plain HTTP
+        // browsers allow clipboard access only during the click, and never over plain HTTP
         copy.getElement()
                 .executeJs(
                         """

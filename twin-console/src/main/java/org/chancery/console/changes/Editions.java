@@ -14,18 +14,22 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 
-/** The editions that somebody may compare, and what they are called. */
+/** Finds the revisions that a user may compare, and their titles. */
 record Editions(Bench bench, Actor actor, Locale locale) {
 
-    /** Older revisions are offered if they have a name. */
+    /** Older revisions are offered only if they are named. */
     private static final int LATEST = 30;
 
-    /** @throws EngineException.NotFound if it names no edition */
+    /** @throws EngineException.NotFound if the text is not a revision reference */
     static Edition parse(String text) {
         return Edition.parse(text).orElseThrow(() -> new EngineException.NotFound("edition", ""));
     }
 
-    /** Shows the same for ever. @param before empty to compare with nothing */
+    /**
+     * Returns a permalink to a comparison.
+     *
+     * @param before empty to compare against no files
+     */
     static String address(Optional<Edition> before, Edition after, String... more) {
         Map<String, List<String>> parameters = new LinkedHashMap<>();
         before.ifPresent(edition -> parameters.put("before", List.of(edition.text())));
@@ -36,7 +40,7 @@ record Editions(Bench bench, Actor actor, Locale locale) {
         return "workbench/compare?" + new QueryParameters(parameters).getQueryString();
     }
 
-    /** A version keeps no scenarios: beside a draft it has those with which the draft began. */
+    /** Deployed versions have no scenarios, so one compared with a draft gets the draft's initial scenarios. */
     Side side(boolean earlier, Optional<Edition> edition, Optional<Edition> other) {
         if (edition.isEmpty()) {
             return new Side(earlier, t("changes.nothing"), ModelFiles.of(Map.of()), Map.of());
@@ -49,7 +53,10 @@ record Editions(Bench bench, Actor actor, Locale locale) {
         return new Side(earlier, title(edition.get()), files, OpenDraft.texts(files, service(edition.get()), locale));
     }
 
-    /** {@link Edition#text()} to title: these, the other revisions of their drafts, the versions of their services. */
+    /**
+     * Maps {@link Edition#text()} to titles for these revisions, the others of their drafts, and their services'
+     * versions.
+     */
     Map<String, String> around(List<Edition> editions) {
         Map<String, String> offered = new LinkedHashMap<>();
         for (Edition edition : editions) {

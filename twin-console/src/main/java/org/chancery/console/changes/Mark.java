@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.chancery.console.diagram.DecisionTable.Tone;
 import org.chancery.engine.Comparisons.Change;
 
-/** What became of something between the two editions. */
+/** The kind of change to an item between two revisions. */
 enum Mark {
     ADDED(Tone.GOOD),
     REMOVED(Tone.BAD),
@@ -28,7 +28,7 @@ enum Mark {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Of its word in the message bundle. */
+    /** Returns the message key of the label. */
     String key() {
         return "changes.mark." + code();
     }

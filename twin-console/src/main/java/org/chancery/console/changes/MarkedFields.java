@@ -14,7 +14,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The fields of a form in one edition, in their groups; those that differ are marked, and show their rules. */
+/** Shows the grouped fields of one revision of a form. Changed fields are highlighted and show their rules. */
 class MarkedFields extends Div {
 
     private static final long serialVersionUID = 1;

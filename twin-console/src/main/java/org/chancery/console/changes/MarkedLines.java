@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** The lines of a text that the other edition lacks, with those around them; all if it lacks none. */
+/** Shows the lines missing from the other revision, with context, or all lines if none are missing. */
 class MarkedLines extends Div {
 
     private static final long serialVersionUID = 1;

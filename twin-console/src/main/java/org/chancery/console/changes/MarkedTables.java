@@ -11,7 +11,7 @@ import org.chancery.console.diagram.DecisionTable;
 import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.Decision;
 
-/** The decisions of a file in one edition, those that differ first, with their rows, columns and cells marked. */
+/** Shows one revision of a file's decisions, changed ones first, with rows, columns and cells highlighted. */
 class MarkedTables extends Div {
 
     private static final long serialVersionUID = 1;
@@ -48,7 +48,7 @@ class MarkedTables extends Div {
         int row = place(side, change, "row", "wasRow");
         int column = place(side, change, "column", "wasColumn");
         boolean cell = change.code().equals("change.cell");
-        if (side.earlier() && cell && !change.details().containsKey("wasColumn") // its column is new
+        if (side.earlier() && cell && !change.details().containsKey("wasColumn") // the cell's column is new
                 || !marked.add(List.of(row, column))) {
             return;
         }
@@ -63,7 +63,7 @@ class MarkedTables extends Div {
         }
     }
 
-    /** From 0; less if it has none. */
+    /** Returns the zero-based row or column index, or a negative value if there is none. */
     private static int place(Side side, Change change, String later, String earlier) {
         Object place = change.details().get(side.earlier() && change.details().containsKey(earlier) ? earlier : later);
         return place instanceof Number number ? number.intValue() - 1 : -1;

@@ -7,14 +7,14 @@ import org.chancery.engine.Comparisons.Change;
 import org.chancery.engine.ModelFiles;
 
 /**
- * One of the two editions, as it is shown.
+ * One of the two revisions in a comparison.
  *
- * @param title what people call it
- * @param texts the service's own, in the reader's language
+ * @param title the display name
+ * @param texts the service's texts in the user's language
  */
 record Side(boolean earlier, String title, ModelFiles files, Map<String, String> texts) {
 
-    /** Those that have a place on this side. */
+    /** Returns the changes that appear on this side. */
     List<Change> own(List<Change> changes) {
         return changes.stream()
                 .filter(change -> Mark.of(change) != (earlier ? Mark.ADDED : Mark.REMOVED))
@@ -31,7 +31,7 @@ record Side(boolean earlier, String title, ModelFiles files, Map<String, String>
                 : change.element();
     }
 
-    /** Id to mark. */
+    /** Returns the markers by element id. */
     Map<String, Mark> marks(List<Change> changes) {
         Map<String, Mark> marks = new LinkedHashMap<>();
         own(changes).forEach(change -> marks.putIfAbsent(element(change), Mark.of(change)));

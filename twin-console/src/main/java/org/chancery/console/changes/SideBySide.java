@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.chancery.console.diagram.Diagram;
 import org.chancery.engine.Comparisons.Change;
 
-/** One changed file at a time, in both editions, with what differs marked. {@code changes.js} keeps the two in step. */
+/** Shows both revisions of one changed file with the differences highlighted. {@code changes.js} synchronises them. */
 class SideBySide extends Section {
 
     private static final long serialVersionUID = 1;
 
-    /** Imported where it is called, so that no call comes before it. */
+    /** Imported at each call site, so that no call can run before the script has loaded. */
     private static final String SCRIPT = "import(new URL('console/changes.js', document.baseURI).href)";
 
     private final transient Side before;
@@ -52,7 +52,7 @@ class SideBySide extends Section {
                 .ifPresent(this::open);
     }
 
-    /** Goes to the place of a change. */
+    /** Opens the change's file and scrolls to its location. */
     void show(Change change) {
         open(change.file());
         Mark mark = Mark.of(change);

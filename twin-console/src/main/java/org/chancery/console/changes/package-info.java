@@ -1,2 +1,2 @@
-/** What differs between two editions of a service: in words, and side by side. */
+/** Views of the differences between two revisions of a service, as a list and side by side. */
 package org.chancery.console.changes;

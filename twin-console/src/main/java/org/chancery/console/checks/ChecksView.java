@@ -16,7 +16,7 @@ import org.chancery.console.workbench.Tab;
 import org.chancery.engine.Checks.Verdict;
 import org.chancery.engine.EngineException;
 
-/** What keeps a draft from being put in force, and what is worth a look. The checks run beside the page. */
+/** Shows the errors that block a draft's release, and its warnings. The checks run in the background. */
 @Route("workbench/checks")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ChecksView extends DraftScreen {
@@ -38,13 +38,13 @@ public class ChecksView extends DraftScreen {
             try {
                 page.access(() -> content.replace(waiting, answer.get()));
             } catch (UIDetachedException gone) {
-                return; // nobody waits for it any more
+                return; // the page was closed
             }
         });
         return content;
     }
 
-    /** @return what makes the answer's component, on the page's thread */
+    /** @return a supplier of the result component, to be called with the UI locked */
     private Supplier<Component> checked(OpenDraft draft) {
         try {
             Verdict verdict = bench.workbench().checks().of(draft.actor(), draft.files());

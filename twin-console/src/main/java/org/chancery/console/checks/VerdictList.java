@@ -25,14 +25,14 @@ import org.chancery.engine.Checks.Verdict;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
 /**
- * A verdict of the checks: whether the draft can be put in force, and then each finding by file, errors first, with a link
- * to its element in the editor. Its {@code data-found} says {@code errors}, {@code warnings} or {@code none}.
+ * Shows whether a draft can be released, then its findings by file, errors first, each linked to its element in the
+ * editor. The {@code data-found} attribute is {@code errors}, {@code warnings} or {@code none}.
  */
 public class VerdictList extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** Of one file; a hostile one has tens of thousands. */
+    /** A malicious file can have tens of thousands of findings. */
     private static final int MOST_LISTED = 200;
 
     private record Entry(Finding finding, String kind) {}
@@ -41,7 +41,7 @@ public class VerdictList extends Div {
     private final transient OpenDraft draft;
     private final transient Map<String, String> texts;
 
-    /** @param verdict of the draft's files as they are now */
+    /** @param verdict the check result for the draft's current files */
     public VerdictList(Bench bench, OpenDraft draft, Verdict verdict) {
         this.bench = bench;
         this.draft = draft;
@@ -100,7 +100,7 @@ public class VerdictList extends Div {
         return new Anchor(Tab.EDIT.address(draft.id(), "file", finding.resource(), "element", element), name);
     }
 
-    /** Most flows have no name, but lead from somewhere to somewhere. */
+    /** Names a flow by its source and target, since most flows have no name. */
     private String name(String element, DiagramNames diagram) {
         return Optional.ofNullable(diagram.ways().get(element))
                 .map(way -> own(way.from(), diagram) + " → " + own(way.to(), diagram))

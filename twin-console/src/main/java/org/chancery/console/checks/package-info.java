@@ -1,2 +1,2 @@
-/** What the checks say of a draft. */
+/** Views of a draft's check results. */
 package org.chancery.console.checks;

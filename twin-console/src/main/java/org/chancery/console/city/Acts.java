@@ -16,16 +16,19 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Seals;
 import org.chancery.twin.Terms;
 
-/** What an operator can do about what is chosen: a row of buttons, each of which opens its form in their place. */
+/** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */
 class Acts extends Div {
 
     private static final long serialVersionUID = 1;
     private static final int MANUAL_PRIORITY = 3;
 
-    /** @param key of its texts @param form made when it is pressed */
+    /**
+     * @param key identifies the action's messages
+     * @param form creates the form when the button is pressed
+     */
     record Act(String key, Supplier<Form> form) {}
 
-    /** @param fields all have to be filled, but for a {@link #remark} */
+    /** @param fields all are required, except a {@link #remark} */
     record Form(List<Field> fields, Runnable deed) {}
 
     private final transient Room room;
@@ -40,7 +43,7 @@ class Acts extends Div {
         add(outcome, buttons, form);
     }
 
-    /** A form that is being filled stays, whatever becomes of its button: the engine says if it comes too late. */
+    /** An open form stays even if its button is removed; the engine rejects the action if it is too late. */
     void offer(List<Act> acts) {
         boolean same = acts.stream()
                 .map(Act::key)
@@ -96,7 +99,7 @@ class Acts extends Div {
             close();
             said = new Notice(Notice.Kind.DONE, room.words().t("city.act." + act.key() + ".done"), "");
         } catch (EngineException refusal) {
-            said = room.notice(refusal); // what was typed stays
+            said = room.notice(refusal); // the form retains its input
         }
         outcome.add(said);
         said.getElement().setAttribute("tabindex", "-1").executeJs("this.focus()");
@@ -119,12 +122,12 @@ class Acts extends Div {
         return button;
     }
 
-    /** @param text what stands in it at first */
+    /** @param text the initial text */
     static Field reason(Words words, String text) {
         return ground(words, "city.act.reason", text);
     }
 
-    /** A reason that may be left out. */
+    /** Creates a reason field that may be left empty. */
     static Field remark(Words words) {
         Field remark = ground(words, "city.act.reason.optional", "");
         remark.control().setAttribute("aria-required", "false");
@@ -137,9 +140,9 @@ class Acts extends Div {
     }
 
     /**
-     * Opening a case on an entity, if a service is about such.
+     * Returns the action that opens a case for an entity, if a service covers its type.
      *
-     * @param ground what a comparison of plans came to, which the reason then begins with; or empty
+     * @param ground the result of a plan comparison, used as the initial reason; may be empty
      */
     static Optional<Act> opening(Room room, Spot spot, String ground) {
         Words words = room.words();
@@ -150,7 +153,7 @@ class Acts extends Div {
                 .map(known -> new Act(ground.isEmpty() ? "open" : "choose", () -> {
                     Field reason = reason(words, ground);
                     String key =
-                            UUID.randomUUID().toString(); // pressed again after an unknown outcome, it opens no second
+                            UUID.randomUUID().toString(); // idempotency key: a retry after an unknown outcome opens no second case
                     return new Form(
                             List.of(reason),
                             () -> room.engine()

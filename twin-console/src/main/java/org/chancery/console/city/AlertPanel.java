@@ -19,7 +19,7 @@ import org.chancery.engine.Alerts;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.EngineException;
 
-/** An alert: what was measured, what can be done, what was done, and the evidence that was frozen with it. */
+/** Shows an alert: the measurement, the available actions, its history and its captured evidence. */
 class AlertPanel extends Panel {
 
     private static final long serialVersionUID = 1;

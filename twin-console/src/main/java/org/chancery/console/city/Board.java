@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.shell.Notice;
 import org.chancery.engine.Alerts.Alert;
 
-/** The parts of the operations room, and where each stands. */
+/** Lays out and updates the components of the city dashboard. */
 class Board extends Div {
 
     private static final long serialVersionUID = 1;
@@ -31,7 +31,7 @@ class Board extends Div {
     private transient Optional<Set<String>> heard = Optional.empty();
     private String chosen = "";
 
-    /** Puts the focus where the person has gone, once that is drawn. */
+    /** Moves the focus to the navigation target once it is rendered. */
     private transient Optional<Runnable> arrival = Optional.empty();
 
     Board(Room room, Supplier<CityAddress> address) {
@@ -54,7 +54,7 @@ class Board extends Div {
         return room;
     }
 
-    /** What the address alone decides, before the city is read. */
+    /** Applies the layout that depends only on the URL, before the city data is loaded. */
     void lay(CityAddress address) {
         getElement().setAttribute("data-view", address.isWall() ? "wall" : address.isTable() ? "table" : "map");
         getElement().setAttribute("aria-busy", "true");
@@ -70,7 +70,7 @@ class Board extends Div {
             panel.ifPresent(body::add);
             arrival = panel.map(shown -> shown::focus);
         }
-        arrival = arrival.filter(any -> heard.isPresent()); // a page that is new is read from its heading
+        arrival = arrival.filter(any -> heard.isPresent()); // a newly loaded page is read from its heading
     }
 
     void show(Scene scene, CityAddress address) {
@@ -103,7 +103,7 @@ class Board extends Div {
         getElement().removeAttribute("aria-busy");
     }
 
-    /** Said once, until it can be read again. */
+    /** Shows the error once, until loading succeeds again. */
     void fail(RuntimeException cause) {
         getElement().removeAttribute("aria-busy");
         if (trouble.getComponentCount() == 0) {
@@ -113,7 +113,7 @@ class Board extends Div {
         }
     }
 
-    /** Whoever hears the screen is told of the most urgent alert that is new. */
+    /** Announces the most urgent new alert to screen readers. */
     private void announce(Sight sight) {
         Set<String> standing = sight.scene().alerts().stream().map(Alert::id).collect(Collectors.toSet());
         if (sight.scene().isLive()) {

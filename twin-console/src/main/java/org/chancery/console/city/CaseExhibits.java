@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A case's {@link Exhibit}s, for its screens and as files to keep. */
+/** Provides a case's {@link Exhibit}s as a panel and as downloads. */
 @RestController
 public class CaseExhibits {
 
@@ -39,7 +39,7 @@ public class CaseExhibits {
         this.models = models;
     }
 
-    /** @param heading makes one of the level at which it stands */
+    /** @param heading creates a heading of the appropriate level */
     public ExhibitsPanel panel(Function<String, Component> heading) {
         return new ExhibitsPanel(twin(), locale -> new Words(texts, time, people, models, locale), heading);
     }
@@ -62,7 +62,7 @@ public class CaseExhibits {
                     .flatMap(twin -> twin.exhibits(SignedIn.actor(), number).stream())
                     .filter(one -> one.hash().equals(hash) && one.text().isPresent())
                     .findFirst();
-        } catch (EngineException.NotPermitted hidden) { // looks like one that does not exist
+        } catch (EngineException.NotPermitted hidden) { // do not reveal that it exists
             return Optional.empty();
         }
     }

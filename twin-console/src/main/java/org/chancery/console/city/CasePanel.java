@@ -22,7 +22,7 @@ import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.engine.Tasks;
 import org.chancery.twin.Order;
 
-/** A case of the city as it stood at the moment: its tokens, its orders, and what it changed. */
+/** Shows a city case at the selected time: its tokens, device commands and effect. */
 class CasePanel extends Panel {
 
     private static final long serialVersionUID = 1;
@@ -96,7 +96,7 @@ class CasePanel extends Panel {
                 links.add(link);
             }
         }
-        // analysts see the city, but no case's file
+        // analysts may see the city, but not case details
         if (Stream.of(Actor.Role.CITY_OPERATOR, Actor.Role.AUDITOR, Actor.Role.ADMINISTRATOR)
                         .anyMatch(room.actor()::is)
                 && number.matches("[\\w-]+")) {

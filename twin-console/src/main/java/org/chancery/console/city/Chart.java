@@ -8,14 +8,14 @@ import java.util.stream.Stream;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
-/** A chart. It is for the eye: whoever shows one says the same in words. */
+/** A chart, hidden from screen readers. Callers must also provide its content as text. */
 class Chart extends Scripted {
 
     private static final long serialVersionUID = 1;
 
     record Series(String name, List<Point> points) {
 
-        /** Of those that are numbers and were not rejected, which would dwarf the others. */
+        /** Uses only numeric readings that were not rejected, since rejected values would distort the scale. */
         static Series of(String name, List<Reading> readings) {
             return new Series(
                     name,
@@ -35,7 +35,7 @@ class Chart extends Scripted {
         }
     }
 
-    /** @param at in milliseconds since 1970 */
+    /** @param at epoch milliseconds */
     record Point(long at, double value, boolean doubted) {}
 
     Chart() {

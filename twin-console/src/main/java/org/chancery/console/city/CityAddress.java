@@ -13,7 +13,7 @@ import org.chancery.console.shell.Addresses;
 import org.chancery.engine.Alerts;
 import org.chancery.twin.Reading;
 
-/** All that the screen shows, as its address holds it. What cannot be read counts as left out. */
+/** The state of the city view, as encoded in its URL. Invalid values are ignored. */
 record CityAddress(Map<Part, String> parts) {
 
     static final CityAddress PLAIN = new CityAddress(Map.of());
@@ -22,7 +22,7 @@ record CityAddress(Map<Part, String> parts) {
     private static final Instant FIRST = Instant.EPOCH;
     private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
 
-    /** In lower case, the parameters of the query. */
+    /** The query parameters; their names are lower case in the URL. */
     enum Part {
         LAYER,
         /** {@code table} or {@code wall}. */
@@ -31,9 +31,9 @@ record CityAddress(Map<Part, String> parts) {
         MAP,
         AT,
         ENTITY,
-        /** Of the entity. */
+        /** An attribute of the entity. */
         ATTRIBUTE,
-        /** When that attribute was read. */
+        /** The time of a reading of that attribute. */
         READING,
         ALERT,
         CASE,
@@ -57,7 +57,7 @@ record CityAddress(Map<Part, String> parts) {
         return address;
     }
 
-    /** A moment as in RFC 3339, from 1970 on. */
+    /** Parses an RFC 3339 timestamp from 1970 onwards. */
     static Optional<Instant> moment(String text) {
         try {
             return Optional.of(Instant.parse(text)).filter(at -> !at.isBefore(FIRST) && at.isBefore(LAST));
@@ -74,7 +74,7 @@ record CityAddress(Map<Part, String> parts) {
         return parts.containsKey(part);
     }
 
-    /** @param value empty leaves it out */
+    /** @param value an empty value removes the parameter */
     CityAddress with(Part part, String value) {
         Map<Part, String> all = new EnumMap<>(Part.class);
         all.putAll(parts);
@@ -94,12 +94,12 @@ record CityAddress(Map<Part, String> parts) {
         return Layer.named(get(Part.LAYER)).filter(layer -> layer != Layer.BASE).orElse(Layer.TRAFFIC);
     }
 
-    /** Types and grades are another layer's no longer. */
+    /** Switches layer and clears the type and grade filters, which are specific to a layer. */
     CityAddress on(Layer layer) {
         return with(Part.LAYER, layer == Layer.TRAFFIC ? "" : layer.key()).without(Part.TYPE, Part.GRADE, Part.PAGE);
     }
 
-    /** Empty while it is live. */
+    /** Returns the selected time, or empty in live mode. */
     Optional<Instant> at() {
         return moment(get(Part.AT));
     }
@@ -112,12 +112,12 @@ record CityAddress(Map<Part, String> parts) {
         return get(Part.VIEW).equals("wall");
     }
 
-    /** The table of this layer, with no filter. */
+    /** Returns the location of this layer's unfiltered table. */
     CityAddress table() {
         return with(Part.VIEW, "table").without(Part.Q, Part.TYPE, Part.DISTRICT, Part.GRADE, Part.PAGE);
     }
 
-    /** From 1. */
+    /** Returns the one-based page number. */
     int page() {
         return get(Part.PAGE).matches("[1-9]\\d{0,5}") ? Integer.parseInt(get(Part.PAGE)) : 1;
     }
@@ -137,7 +137,7 @@ record CityAddress(Map<Part, String> parts) {
                 .with(Part.READING, reading.at().toString());
     }
 
-    /** What is chosen, in a text that is the same as long as that is; empty for nothing. */
+    /** Returns a stable key for the selected item, or an empty string if there is none. */
     String chosen() {
         String reading = has(Part.READING) ? get(Part.ATTRIBUTE) + get(Part.READING) : "";
         return has(Part.ENTITY) ? get(Part.ENTITY) + reading : get(Part.ALERT) + get(Part.CASE);

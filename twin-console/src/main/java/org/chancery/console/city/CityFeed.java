@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What the city's screen fetches with its session: all that is too large to pass through Vaadin. No contract. */
+/** Serves city view data that is too large to send through Vaadin, using the browser session. Not a public API. */
 @RestController
 class CityFeed {
 
@@ -30,7 +30,7 @@ class CityFeed {
         this.surveys = surveys;
     }
 
-    /** Asked once for each edition. */
+    /** Returns a layer's geometries. Fetched once per revision. */
     @GetMapping("/city-feed/{layer}/shapes")
     Map<String, Object> shapes(
             @PathVariable String layer,
@@ -43,7 +43,7 @@ class CityFeed {
                 Map.of("edition", sheet.edition()));
     }
 
-    /** @param since the tag of the grades that the browser has */
+    /** @param since the tag of the grades that the browser already has */
     @GetMapping("/city-feed/{layer}/grades")
     Map<String, Object> grades(
             @PathVariable String layer,
@@ -85,7 +85,7 @@ class CityFeed {
                 .body(proof.text().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** What does not change by itself. */
+    /** Returns the properties that do not change with readings. */
     static Map<String, Object> described(Spot spot, String language) {
         Map<String, Object> properties = new LinkedHashMap<>();
         properties.put("id", spot.id());

@@ -24,14 +24,14 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
-/** The operations room: the city now or at any moment, on a map, as a table, or on a wall. */
+/** The city operations view, live or at a past time, as a map, a table or a wall display. */
 @Route("city")
 @RolesAllowed({"CITY_OPERATOR", "ANALYST", "AUDITOR", "ADMINISTRATOR"})
 public class CityView extends Screen implements AfterNavigationObserver {
 
     private static final long serialVersionUID = 1;
 
-    /** Readings never rest, so the screen follows them at its own pace. Alerts and cases show at once. */
+    /** Readings arrive constantly, so they are polled. Alerts and cases appear immediately. */
     private static final Duration PACE = Duration.ofSeconds(2);
 
     private final transient Surveys surveys;
@@ -101,7 +101,7 @@ public class CityView extends Screen implements AfterNavigationObserver {
         return address.at().filter(surveys.now()::isAfter);
     }
 
-    /** One reading at a time, beside the page; what is asked for meanwhile is read after it. */
+    /** Loads in the background, one load at a time. A request during a load triggers another afterwards. */
     private void read() {
         behind = reading;
         if (reading) {

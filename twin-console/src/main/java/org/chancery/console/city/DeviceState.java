@@ -30,7 +30,7 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
-/** What a device reports beside what is desired of it, and its last hour. Of a place, the hour of those that watch it. */
+/** Renders a device's reported and desired state and its last hour. For a place, charts the devices observing it. */
 final class DeviceState {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -54,7 +54,7 @@ final class DeviceState {
         this.words = sight.words();
         this.mirror = mirror;
         this.spot = spot;
-        // the present goes on after its survey, and a device's clock may be a little ahead
+        // allow for readings newer than the snapshot, and for device clocks that run ahead
         this.until = sight.scene().isLive()
                 ? sight.scene().moment().plus(Duration.ofMinutes(1))
                 : sight.scene().moment().plusMillis(1);
@@ -166,7 +166,11 @@ final class DeviceState {
                         .toList());
     }
 
-    /** One order with each stage that it has reached. @param whose a link to its case or its device */
+    /**
+     * Renders a device command with each stage it has reached.
+     *
+     * @param whose a link to its case or its device
+     */
     static Div order(Sight sight, List<Order> stages, Order order, Anchor whose) {
         Words words = sight.words();
         OrderedList list = new OrderedList();

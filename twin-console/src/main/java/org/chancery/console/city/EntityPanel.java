@@ -23,12 +23,12 @@ import org.chancery.twin.Attribute;
 import org.chancery.twin.Ngsi;
 import org.chancery.twin.Terms;
 
-/** A district, a road, a device: how it stands, what is in it, and what is being done about it. */
+/** Shows a district, road or device: its state, related entities, alerts and cases. */
 class EntityPanel extends Panel {
 
     private static final long serialVersionUID = 1;
 
-    /** More of one type are counted, and lead to the table. */
+    /** Larger groups are shown as a count that links to the table. */
     private static final int NAMED = 5;
 
     private static final int MOST_LINKS = 12;
@@ -101,7 +101,7 @@ class EntityPanel extends Panel {
         return Optional.of(id);
     }
 
-    /** Which cases have read it, and why: a household's device shows nothing else. */
+    /** Lists the cases that read the entity, with their purposes. A household device shows nothing else. */
     private Div accesses(Sight sight, Spot spot) {
         Words words = sight.words();
         List<Div> lines =
@@ -129,7 +129,7 @@ class EntityPanel extends Panel {
         return part;
     }
 
-    /** Who changed it last over NGSI-LD, if that was by the moment that is shown. */
+    /** Shows who last changed the entity over NGSI-LD, if that was before the selected time. */
     private Div authors(Sight sight, String id) {
         Ngsi.Authorship authors = room.twin().ngsi().authorship(room.actor(), id);
         Div part = part(
@@ -152,7 +152,7 @@ class EntityPanel extends Panel {
                                 sight.clock(it.at()) + " · " + sight.words().person(it.by()))));
     }
 
-    /** What names it in a relationship, by type. */
+    /** Lists the entities that refer to this one in a relationship, by type. */
     private static Div within(Sight sight, Spot spot) {
         Map<String, List<Spot>> byType = sight.survey()
                 .spots()

@@ -22,7 +22,7 @@ import org.chancery.twin.Exhibit;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Twin;
 
-/** Beside a case of the city and its tasks: the readings that it began with, and its files. Not there for other cases. */
+/** Shows the triggering readings and the files of a city case, next to it and its tasks. Hidden for other cases. */
 public class ExhibitsPanel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -41,7 +41,7 @@ public class ExhibitsPanel extends Section {
         setVisible(false);
     }
 
-    /** @param number of any case */
+    /** @param number the number of any case, not only a city case */
     public void show(String number) {
         try {
             List<Exhibit> now =
@@ -50,7 +50,7 @@ public class ExhibitsPanel extends Section {
                 draw(number, now);
             }
         } catch (EngineException.NotPermitted | EngineException.NotFound | EngineException.NotCurrent notNow) {
-            draw(number, List.of()); // the case is read and worked on all the same
+            draw(number, List.of()); // the case must remain usable without its evidence
         }
     }
 

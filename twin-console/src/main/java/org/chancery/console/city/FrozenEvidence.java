@@ -18,7 +18,7 @@ import org.chancery.twin.Mirror;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
-/** What stood behind an alert when it was raised, shown only if it still has the hash that the ledger holds. */
+/** Shows the evidence captured when an alert was raised, but only if it still matches the hash in the ledger. */
 class FrozenEvidence extends Div {
 
     private static final long serialVersionUID = 1;
@@ -53,7 +53,7 @@ class FrozenEvidence extends Div {
         frozen.ifPresent(evidence -> show(sight, evidence, alert));
     }
 
-    /** The attribute that value and threshold are of; empty where the rule counts reports, or takes a difference. */
+    /** Returns the attribute of the value and threshold; empty if the rule counts reports or uses a difference. */
     Optional<String> measured() {
         return Optional.of(measured).filter(attribute -> !attribute.isEmpty());
     }
@@ -64,7 +64,7 @@ class FrozenEvidence extends Div {
                 .filter(series -> !series.readings().isEmpty())
                 .toList();
         String attribute = all.isEmpty() ? "" : all.getFirst().attribute();
-        // other rules count reports, or take a difference: their threshold is no line among the readings
+        // other rules count reports or use a difference, so their threshold cannot be charted
         boolean level =
                 Set.of(Terms.OCCUPANCY, Terms.QUEUE, Terms.SPEED, Terms.TRAVEL_TIME, Terms.AQI, Terms.PM25, Terms.POWER)
                                 .contains(attribute)

@@ -13,17 +13,17 @@ import org.locationtech.jts.geom.LineString;
 import org.locationtech.jts.geom.Point;
 import org.locationtech.jts.geom.Polygon;
 
-/** GeoJSON (RFC 7946) as maps and lists. */
+/** Builds GeoJSON (RFC 7946) as maps and lists. */
 final class GeoJson {
 
     static final String TYPE = "application/geo+json";
 
-    /** Six decimals are about ten centimetres (11.2). */
+    /** Six decimals give a precision of about ten centimetres (§11.2). */
     private static final double PLACES = 1e6;
 
     private GeoJson() {}
 
-    /** @param foreign members beside the features (6.1) */
+    /** @param foreign foreign members to add next to the features (§6.1) */
     static Map<String, Object> collection(Stream<Map<String, Object>> features, Map<String, Object> foreign) {
         Map<String, Object> collection = new LinkedHashMap<>(Map.of("type", "FeatureCollection"));
         collection.putAll(foreign);
@@ -31,7 +31,7 @@ final class GeoJson {
         return collection;
     }
 
-    /** One without a place has the geometry {@code null} (3.2). */
+    /** A feature without a location has a {@code null} geometry (§3.2). */
     static Map<String, Object> feature(Optional<Geometry> place, Map<String, Object> properties) {
         Map<String, Object> feature = new LinkedHashMap<>(Map.of("type", "Feature"));
         feature.put("geometry", place.map(GeoJson::geometry).orElse(null));
@@ -68,7 +68,7 @@ final class GeoJson {
         };
     }
 
-    /** The outer one runs against the clock, holes with it (3.1.6). */
+    /** Orients the exterior ring anticlockwise and holes clockwise (§3.1.6). */
     private static List<List<Double>> ring(LineString ring, boolean outer) {
         return Orientation.isCCW(ring.getCoordinates()) == outer
                 ? positions(ring)

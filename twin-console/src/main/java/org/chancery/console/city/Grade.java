@@ -2,25 +2,25 @@ package org.chancery.console.city;
 
 import java.util.Locale;
 
-/** How a thing stands, in the few steps that a map can tell apart. Each layer has its own words for them. */
+/** An entity's condition, in the few levels that a map can distinguish. Each layer has its own labels. */
 enum Grade {
     LOW,
     MIDDLE,
     HIGH,
     HIGHEST,
-    /** Its newest reading is suspect. */
+    /** The latest reading is suspect. */
     DOUBTED,
-    /** It has not reported for three of its periods, or never. */
+    /** The device has not reported for three of its periods, or has never reported. */
     SILENT,
-    /** Nothing measures it, or what does is withheld. */
+    /** The entity is not measured, or its measurements are withheld. */
     PLAIN;
 
-    /** The bounds are for the eye alone: when to act, the decision tables say. */
+    /** These thresholds are only for display; the decision tables determine when to act. */
     static Grade of(double value, double middle, double high, double highest) {
         return value > highest ? HIGHEST : value > high ? HIGH : value > middle ? MIDDLE : LOW;
     }
 
-    /** As style.js and city-map.css know it. */
+    /** Returns the code used by style.js and city-map.css. */
     String digit() {
         return String.valueOf(ordinal());
     }

@@ -21,7 +21,7 @@ import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
 
-/** Gives each entity of a state its place and its {@link Grade}. */
+/** Assigns a location and a {@link Grade} to each entity of a twin state. */
 final class Grading {
 
     private static final int SILENT_PERIODS = 3;
@@ -49,7 +49,7 @@ final class Grading {
         this.moment = moment;
     }
 
-    /** By id, in the state's order. */
+    /** Returns the features by id, in the state's order. */
     static Map<String, Spot> of(State state, Instant moment) {
         Grading grading = new Grading(state, moment);
         Map<String, Spot> spots = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ final class Grading {
         return spots;
     }
 
-    /** A road or a district is as the mean of its trusted devices says, so one that lies colours nothing. */
+    /** Grades a road or district by the mean of its trusted devices, so that a suspect device has no effect. */
     private static Spot toldBy(Spot spot, List<Spot> devices) {
         List<Spot> trusted =
                 devices.stream().filter(one -> one.trusted().isPresent()).toList();
@@ -83,7 +83,7 @@ final class Grading {
                 measured(first.attribute(), mean), Optional.of(new Spot.Amount(first.attribute(), mean, first.at())));
     }
 
-    /** The bounds of air are those of HJ 633. */
+    /** The air quality thresholds follow HJ 633. */
     private static Grade measured(String attribute, double value) {
         return switch (attribute) {
             case Terms.OCCUPANCY -> Grade.of(value, 10, 20, 35);
@@ -183,7 +183,7 @@ final class Grading {
                 : own.getFirst();
     }
 
-    /** From the nearest outwards, and not for ever: relationships may run in a circle. */
+    /** Returns the containing entities, nearest first. The depth is limited because relationships may be cyclic. */
     private Stream<Entity> hosts(Entity entity) {
         return Stream.iterate(host(entity), Optional::isPresent, inner -> host(inner.orElseThrow()))
                 .limit(HOUSED_BY.size())

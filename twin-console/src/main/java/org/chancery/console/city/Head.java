@@ -16,7 +16,7 @@ import org.chancery.console.city.CityAddress.Part;
 import org.chancery.twin.Forecasts;
 import org.chancery.twin.Intake;
 
-/** The line above the map: where its data come from, whether they can be believed now, and how it is shown. */
+/** The header above the map: data source, data quality warnings, and layer and view selection. */
 class Head extends Div {
 
     private static final long serialVersionUID = 1;
@@ -35,7 +35,7 @@ class Head extends Div {
         add(new H1(words.t("city.title")), source, choices, warnings);
     }
 
-    /** @param broken the decisions of rules that cannot be used, with the reason */
+    /** @param broken the unusable rule decisions, each with the reason */
     void show(Sight sight, Forecasts.Source from, Intake.Standing intake, Map<String, String> broken) {
         source.show(
                 span(
@@ -47,7 +47,7 @@ class Head extends Div {
                 warnings(sight, intake, broken).stream().map(Paragraph::new).toList());
     }
 
-    /** Their words stay the same while they hold, or they would be read aloud again and again. */
+    /** A warning's text must not change while it applies, or screen readers would repeat it. */
     private static List<String> warnings(Sight sight, Intake.Standing intake, Map<String, String> broken) {
         Scene scene = sight.scene();
         Survey.Totals totals = sight.survey().totals();
@@ -92,7 +92,7 @@ class Head extends Div {
         CityAddress map = address.table().without(Part.VIEW);
         Anchor table = chip("table", address.table(), sight.t("city.view.table"), address.isTable());
         if (!address.isTable()) {
-            table.getElement().setAttribute("data-key", "search"); // which is there
+            table.getElement().setAttribute("data-key", "search"); // the search field is in the table view
         }
         nav.add(
                 chip("3d", map.without(Part.MAP), sight.t("city.view.tilted"), !address.isTable() && !flat),

@@ -12,7 +12,7 @@ import org.chancery.engine.Alerts;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.twin.Terms;
 
-/** The city in six numbers; each leads to what is behind it. */
+/** Shows six key city metrics, each linked to its details. */
 class KeyFigures extends Patched {
 
     private static final long serialVersionUID = 1;
@@ -38,7 +38,7 @@ class KeyFigures extends Patched {
         long overdue = sight.scene().cases().stream()
                 .filter(open -> open.isOverdue(sight.scene().moment()))
                 .count();
-        // rounded down: it is never a hundred while one is silent
+        // round down, so that it is never 100 while a device is silent
         String reporting = totals.devices() == 0
                 ? NONE
                 : sight.words().number(1000 * (totals.devices() - totals.silent()) / totals.devices() / 10.0);

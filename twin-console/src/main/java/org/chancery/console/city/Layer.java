@@ -6,23 +6,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.twin.Terms;
 
-/** What the map can show upon its ground. */
+/** A layer of the city map. */
 enum Layer {
     TRAFFIC,
     AIR,
     ENERGY,
     FACILITIES,
-    /** With the schools, companies and licences upon them. */
+    /** Parcels, with their schools, companies and licences. */
     PARCELS,
-    /** Nothing but alerts and open cases, which all layers have. */
+    /** Only alerts and open cases, which appear on all layers. */
     CASES,
-    /** The ground, beneath each of the others. */
+    /** The base map beneath all other layers. */
     BASE;
 
     private static final Set<String> GROUND =
             Set.of(Terms.DISTRICT, Terms.CORRIDOR, Terms.ROAD, Terms.PARCEL, Terms.BUILDING);
 
-    /** As addresses and texts name it. */
+    /** Returns the name used in URLs and message keys. */
     String key() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -31,7 +31,7 @@ enum Layer {
         return Stream.of(values()).filter(layer -> layer.key().equals(key)).findFirst();
     }
 
-    /** Where a type is graded. What others have described, of types of their own, counts as a facility. */
+    /** Returns the layer that grades this entity type. Custom types count as facilities. */
     static Layer of(String type) {
         return switch (type) {
             case Terms.ROAD, Terms.DETECTOR, Terms.BUS -> TRAFFIC;

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The layers of the map for other people's maps, as GeoJSON (RFC 7946), with the rights of the screen. */
+/** Serves the map layers as GeoJSON (RFC 7946) for external maps, with the same permissions as the city view. */
 @RestController
 class LayersApi {
 
@@ -38,9 +38,9 @@ class LayersApi {
     }
 
     /**
-     * @param name of a {@link Layer}, or {@code alerts}
-     * @param at a moment as in RFC 3339; now, if it is left out
-     * @param locale of the names
+     * @param name the name of a {@link Layer}, or {@code alerts}
+     * @param at an RFC 3339 timestamp; defaults to now
+     * @param locale the language of entity names
      */
     @Operation(
             summary = "A layer of the city as GeoJSON: traffic, air, energy, facilities, parcels, cases, alerts, base")
@@ -65,7 +65,7 @@ class LayersApi {
         return GeoJson.collection(features, Map.of("at", survey.moment()));
     }
 
-    /** @throws EngineException.InvalidInput if it is neither empty nor a moment */
+    /** @throws EngineException.InvalidInput if the text is neither empty nor a valid timestamp */
     static Optional<Instant> moment(String at) {
         Optional<Instant> moment = CityAddress.moment(at);
         if (moment.isEmpty() && !at.isEmpty()) {

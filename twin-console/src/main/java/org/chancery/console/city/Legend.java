@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.city.CityAddress.Part;
 import org.chancery.twin.Terms;
 
-/** What the marks of a layer mean, and how many there are; each line leads to its rows of the table. */
+/** Explains and counts a layer's markers. Each entry links to the matching table rows. */
 class Legend extends Patched {
 
     private static final long serialVersionUID = 1;
@@ -22,7 +22,7 @@ class Legend extends Patched {
 
     void show(Sight sight) {
         Layer layer = sight.address().layer();
-        // a detector has the grade of its road, and a district that of its stations
+        // count one type only: detectors share their road's grade, districts their stations'
         String counted = layer == Layer.TRAFFIC ? Terms.ROAD : layer == Layer.AIR ? Terms.AIR_STATION : "";
         Map<Grade, Long> counts = sight.survey().sheet(layer).spots().stream()
                 .filter(spot -> counted.isEmpty() || spot.is(counted))

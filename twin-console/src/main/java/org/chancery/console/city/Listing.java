@@ -21,10 +21,10 @@ import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Rows;
 import org.chancery.twin.Terms;
 
-/** Everything that is on the map, as a table: alerts, cases, the layer, then the ground. Its rows keep their order. */
+/** Lists the map's content in a stable order: alerts, cases, the selected layer, then the base map. */
 class Listing extends Section {
 
-    /** Types of rows that are no entities. */
+    /** Row types that are not entity types. */
     static final String ALERT = "alert";
 
     static final String CASE = "case";
@@ -32,7 +32,7 @@ class Listing extends Section {
     private static final long serialVersionUID = 1;
     private static final int PAGE = 20;
 
-    /** @param cells its link, condition and value; made only for those that are shown */
+    /** @param cells supplies the link, condition and value; called only for visible rows */
     private record Row(String type, String name, String district, String grade, Supplier<List<Component>> cells) {}
 
     private final transient Supplier<CityAddress> address;
@@ -153,14 +153,14 @@ class Listing extends Section {
                                 .orElse(""))));
     }
 
-    /** With an id the focus finds it again, when an alert has pushed it down a row. */
+    /** Sets an id, so that the link regains focus when a new alert moves it down a row. */
     private static Anchor keyed(Anchor link, String id) {
         link.setId("row-" + id);
         link.getElement().setAttribute(Patched.KEY, id);
         return link;
     }
 
-    /** Above the rows, so that the keyboard need not pass twenty of them for each page. */
+    /** Placed above the rows, so that keyboard users need not tab through twenty rows per page. */
     private static Div pager(Sight sight, int page, int pages) {
         Div pager = Sight.box("pager");
         if (page > 1) {
@@ -175,7 +175,7 @@ class Listing extends Section {
         return pager;
     }
 
-    /** The fields are made anew only when there is something else to choose, and set only when the address has changed. */
+    /** Rebuilds the fields only when their options change, and sets their values only when the URL changes. */
     private void offer(Sight sight, List<String> types) {
         CityAddress asked = sight.address();
         Words words = sight.words();
@@ -209,7 +209,7 @@ class Listing extends Section {
         fields.forEach((part, field) -> {
             if (!asked.get(part).equals(applied.get(part))) {
                 field.set(asked.get(part));
-                field.control().executeJs("this.value = $0", asked.get(part)); // a new list has no options before this
+                field.control().executeJs("this.value = $0", asked.get(part)); // a new select has no options until this point
             }
         });
         applied = asked;

@@ -19,7 +19,7 @@ import org.chancery.console.city.CityAddress.Part;
 import org.chancery.engine.Dispatch;
 import org.chancery.twin.Terms;
 
-/** The rail beside the map: what needs somebody first, what is being done, and how the districts compare. */
+/** The sidebar next to the map: the most urgent alerts, open cases and a comparison of districts. */
 class Overview extends Section {
 
     private static final long serialVersionUID = 1;
@@ -114,7 +114,7 @@ class Overview extends Section {
                 words.value(effect.what(), effect.after()));
     }
 
-    /** By district, what the layer is about. */
+    /** Returns the layer's metric for each district. */
     private static Map<String, Double> amounts(Sight sight, Layer layer) {
         Survey survey = sight.survey();
         return switch (layer) {

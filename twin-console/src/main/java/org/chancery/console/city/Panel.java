@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.console.city.CityAddress.Part;
 
-/** The rail of what is chosen. There is one for each choice, drawn again whenever the city has changed. */
+/** The sidebar for the selected item. One is created per selection and redrawn whenever the city changes. */
 abstract class Panel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -29,7 +29,7 @@ abstract class Panel extends Section {
         add(way, title);
     }
 
-    /** Empty if nothing is chosen. */
+    /** Returns the panel for the selection, or empty if nothing is selected. */
     static Optional<Panel> of(Room room, CityAddress address) {
         if (address.has(Part.ENTITY)) {
             return Optional.of(address.has(Part.READING) ? new ReadingPanel(room) : new EntityPanel(room));
@@ -40,14 +40,14 @@ abstract class Panel extends Section {
         return address.has(Part.CASE) ? Optional.of(new CasePanel(room)) : Optional.empty();
     }
 
-    /** @return the id of the entity that the map is to mark */
+    /** @return the id of the entity to highlight on the map */
     abstract Optional<String> show(Sight sight);
 
     void focus() {
         title.getElement().executeJs("this.focus()");
     }
 
-    /** @param above ids of the entities that lead here from the city */
+    /** @param above ids of the entities in the breadcrumb trail */
     final void head(Sight sight, String text, String... above) {
         List<Component> links = new ArrayList<>(List.of(Sight.to(sight.address().unchosen(), sight.t("city.whole"))));
         Stream.of(above)
@@ -65,7 +65,7 @@ abstract class Panel extends Section {
         return sight.survey().spot(id).map(Spot::district).orElse("");
     }
 
-    /** With its heading; nothing if there is nothing. */
+    /** Returns a list with a heading, or an empty element if there are no items. */
     static Div part(String heading, List<? extends Component> lines) {
         return lines.isEmpty() ? new Div() : new Div(new H3(heading), Sight.list(lines.stream()));
     }

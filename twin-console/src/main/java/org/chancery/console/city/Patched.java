@@ -6,12 +6,12 @@ import com.vaadin.flow.dom.Element;
 import java.util.List;
 
 /**
- * A box whose content is drawn anew every few seconds, and changed only where it differs: what has the focus keeps it, a
- * screen reader keeps its place, and little travels. For text and links; listeners are not carried over.
+ * A container for frequently redrawn content that applies only the differences. This preserves the focus and the screen
+ * reader's position, and reduces traffic. For text and links only; listeners are not carried over.
  */
 class Patched extends Div {
 
-    /** An element that has it is never turned into one of another key: a link under a finger must not change its aim. */
+    /** An element is never patched into one with another key, so a link's target cannot change during a click. */
     static final String KEY = "data-of";
 
     private static final long serialVersionUID = 1;

@@ -15,7 +15,7 @@ import org.chancery.console.shell.Facts;
 import org.chancery.twin.Mirror;
 import org.chancery.twin.Reading;
 
-/** One reading, and the file that proves it to somebody who trusts nobody here. */
+/** Shows one reading and offers a proof that a third party can verify independently. */
 class ReadingPanel extends Panel {
 
     private static final long serialVersionUID = 1;

@@ -13,9 +13,9 @@ import org.chancery.twin.Mirror;
 import org.chancery.twin.Twin;
 
 /**
- * Who watches, and with what.
+ * The user and the services of a city view.
  *
- * @param changed to be called after an act, so that it shows at once
+ * @param changed must be called after an action, to refresh the view immediately
  */
 record Room(
         Actor actor,
@@ -32,14 +32,14 @@ record Room(
         return twin.mirror(actor);
     }
 
-    /** Whether acts are offered; the engine decides on each. */
+    /** Returns whether the UI offers actions. The engine still authorises each one. */
     boolean offersActs(Sight sight) {
         return actor.is(Actor.Role.CITY_OPERATOR)
                 && sight.scene().isLive()
                 && !sight.address().isWall();
     }
 
-    /** Whatever went wrong, in plain words. */
+    /** Converts any exception to a user-friendly banner. */
     Notice notice(RuntimeException trouble) {
         if (trouble instanceof EngineException.InvalidInput unfit) {
             return new Notice(

@@ -17,13 +17,13 @@ import org.chancery.ledger.Ledger;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The city, its alerts, its cases and the ledger at one moment. It takes a while to read: not on a screen's thread.
+ * The city, its alerts, its cases and the ledger size at one time. Slow to load, so do not load it on a UI thread.
  *
- * @param past empty if it is the present
- * @param alerts those that call the reader first, then by rank
- * @param calls by the id of each alert that calls the reader, why; none in the past
- * @param cases those with an overdue step first, then the newest
- * @param height how many entries the main ledger had
+ * @param past empty for the present
+ * @param alerts those needing the user's attention first, then by rank
+ * @param calls the reason why an alert needs the user's attention, by alert id; empty for a past time
+ * @param cases those with an overdue step first, then newest first
+ * @param height number of entries in the main ledger at that time
  */
 record Scene(
         Optional<Instant> past,
@@ -69,7 +69,7 @@ record Scene(
         return survey.moment();
     }
 
-    /** Whether this had happened by then. */
+    /** Returns whether an event at this time had already happened. */
     boolean knows(Instant at) {
         return past.filter(at::isAfter).isEmpty();
     }
@@ -86,7 +86,7 @@ record Scene(
         return cases.stream().filter(open -> open.number().equals(number)).findFirst();
     }
 
-    /** By halves, since records follow each other in time. */
+    /** Uses binary search, since records are ordered by time. */
     private static long height(Ledger ledger, Instant moment) {
         long low = 0;
         long high = ledger.head().size();

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An element that a module of {@code console/city} draws. It is told only what it does not know yet. */
+/** An element rendered by a JavaScript module in {@code console/city}. Only changed state is sent to it. */
 abstract class Scripted extends HtmlComponent {
 
     private static final long serialVersionUID = 1;
@@ -14,14 +14,14 @@ abstract class Scripted extends HtmlComponent {
     private final String module;
     private final transient Map<String, Object> told = new HashMap<>();
 
-    /** @param name the element is {@code city-NAME}, its module {@code NAME.js} */
+    /** @param name gives the element name {@code city-NAME} and the module name {@code NAME.js} */
     Scripted(String name) {
         super("city-" + name);
         module = "console/city/" + name + ".js";
         addDetachListener(left -> told.clear());
     }
 
-    /** @param all whose values have an {@code equals} */
+    /** @param all the full state; its values must implement {@code equals} */
     final void tell(Map<String, Object> all) {
         Map<String, Object> news = new HashMap<>(all);
         news.entrySet().removeAll(told.entrySet());

@@ -14,7 +14,7 @@ import org.chancery.engine.Alerts;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.Dispatch.CityCase;
 
-/** What every part of the screen is drawn from, and the pieces that they share. */
+/** The data from which the city view is rendered, with factories for shared elements. */
 record Sight(Scene scene, CityAddress address, Words words) {
 
     Survey survey() {
@@ -71,14 +71,14 @@ record Sight(Scene scene, CityAddress address, Words words) {
         return link;
     }
 
-    /** Its mark as on the map, and its word. */
+    /** Returns the grade's map marker and label. */
     Span grade(Layer layer, Grade grade) {
         Span mark = span("city-grade", words.grade(layer, grade));
         mark.getElement().setAttribute("data-layer", layer.key()).setAttribute("data-grade", grade.digit());
         return mark;
     }
 
-    /** Nothing, where the grade would only repeat the type. */
+    /** Returns an empty element if the grade would only repeat the type. */
     Span grade(Spot spot) {
         Layer layer = Layer.of(spot.type());
         boolean tells = layer != Layer.PARCELS
@@ -92,7 +92,7 @@ record Sight(Scene scene, CityAddress address, Words words) {
         return mark;
     }
 
-    /** One that somebody has taken up is drawn quietly. */
+    /** Returns the alert's style. Alerts that are being handled are muted. */
     static String tone(Alert alert) {
         return alert.state() != Alerts.State.RAISED ? "quiet" : alert.priority() <= 2 ? "urgent" : "usual";
     }
@@ -101,14 +101,14 @@ record Sight(Scene scene, CityAddress address, Words words) {
         return words.code("city.alert.", alert.state());
     }
 
-    /** Why it calls the reader; empty if it does not. */
+    /** Shows why the alert needs the user's attention; empty if it does not. */
     Span call(Alert alert) {
         return scene.call(alert)
                 .map(why -> urging("bell", t("city.call." + why.what(), words.person(why.by()))))
                 .orElseGet(Span::new);
     }
 
-    /** By when its step is to be done; empty if that has no date of its own. */
+    /** Shows the due time of the case's step; empty if the step has none of its own. */
     Span due(CityCase open) {
         return open.due()
                 .map(due -> open.isOverdue(scene.moment())

@@ -7,15 +7,15 @@ import org.chancery.twin.Terms;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * An entity as the map has it at a moment.
+ * An entity as shown on the map at one time.
  *
- * @param place its own, where it last reported to be, or that of what houses it
- * @param district an entity's id; empty if it is in none
- * @param amount the one value that stands for it
+ * @param place its own location, its last reported position, or the location of its container
+ * @param district the district's entity id; empty if there is none
+ * @param amount its primary value
  */
 record Spot(Entity entity, Optional<Geometry> place, String district, Grade grade, Optional<Amount> amount) {
 
-    /** @param value a number or a text */
+    /** @param value a number or a string */
     record Amount(String attribute, Object value, Instant at) {
 
         Optional<Double> number() {
@@ -39,7 +39,7 @@ record Spot(Entity entity, Optional<Geometry> place, String district, Grade grad
         return entity.value(Terms.PERIOD).isPresent();
     }
 
-    /** Its amount, if that is a number, recent and believed. */
+    /** Returns the primary value if it is numeric, recent and trusted. */
     Optional<Double> trusted() {
         return grade == Grade.DOUBTED || grade == Grade.SILENT ? Optional.empty() : amount.flatMap(Amount::number);
     }

@@ -14,7 +14,7 @@ import org.chancery.console.city.CityAddress.Part;
 import org.chancery.engine.Alerts.Alert;
 import org.chancery.twin.Terms;
 
-/** The map. It is told what to show and the few pins that stand on it; shapes and grades it fetches by itself. */
+/** The map. The server sends its settings and a few pins; the browser fetches shapes and grades itself. */
 @NpmPackage(value = "maplibre-gl", version = "6.17.0")
 @NpmPackage(value = "echarts", version = "6.1.0")
 @JsModule("./city/libraries.js")
@@ -22,13 +22,13 @@ class Stage extends Scripted {
 
     private static final long serialVersionUID = 1;
 
-    /** Of each kind; the table has all. */
+    /** Limit per kind of pin; the table lists everything. */
     private static final int MOST_PINS = 60;
 
-    /** So many of the most urgent alerts say what they are. */
+    /** Number of most urgent alerts that get a text label. */
     private static final int WORDED = 4;
 
-    /** @param row among those of its kind at its place */
+    /** @param row the index among pins of the same kind at the same position */
     record Pin(String kind, String id, List<Double> place, String sign, String text, String tone, int row) {}
 
     Stage(Supplier<CityAddress> address) {
@@ -50,7 +50,7 @@ class Stage extends Scripted {
         getElement()
                 .addEventListener(
                         "city-leave", event -> address.get().without(Part.VIEW).go());
-        // Nobody touches a wall. That this request comes keeps its log-in, up to chancery.login.longest.
+        // A wall display has no user input. This request extends its login, up to chancery.login.longest.
         getElement().addEventListener("city-stay", event -> {});
     }
 

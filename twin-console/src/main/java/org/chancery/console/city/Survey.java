@@ -15,23 +15,23 @@ import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 import org.locationtech.jts.geom.Geometry;
 
-/** The whole city looked over once, for all who watch it. Thread-safe. */
+/** A graded snapshot of the whole city, shared by all viewers. Thread-safe. */
 final class Survey {
 
     /**
-     * What a layer is drawn from; buses are not in it, since they move.
+     * The data for rendering a layer. Buses are excluded because they move.
      *
-     * @param edition another as soon as one of its entities is described otherwise
-     * @param grades a digit for each spot
-     * @param tag names edition and grades, alike on all nodes
+     * @param edition changes whenever the description of one of its entities changes
+     * @param grades one digit per feature
+     * @param tag identifies the revision and grades; the same on all nodes
      */
     record Sheet(List<Spot> spots, String edition, String grades, String tag) {}
 
     /**
-     * @param speed mean of the trusted detectors, in km/h
-     * @param air the district where it is worst
-     * @param power sum of the meters that are not withheld, in kW
-     * @param devices without those that are withheld
+     * @param speed mean speed of the trusted detectors, in km/h
+     * @param air the district with the worst air quality
+     * @param power total of the meters that are not withheld, in kW
+     * @param devices number of devices, excluding withheld ones
      */
     record Totals(
             OptionalDouble speed,
@@ -95,7 +95,7 @@ final class Survey {
         long hash = 0;
         StringBuilder grades = new StringBuilder();
         for (Spot spot : drawn) {
-            Geometry place = spot.place().orElseThrow(); // whose own hash is only that of its box
+            Geometry place = spot.place().orElseThrow(); // its hashCode covers only the bounding box
             hash = hash * 1_000_003 + Objects.hash(spot.entity(), place, place.getLength());
             grades.append(spot.grade().ordinal());
         }

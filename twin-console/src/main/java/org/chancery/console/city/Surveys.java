@@ -19,13 +19,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Service;
 
 /**
- * Keeps the last surveys, so that a hundred screens cost the node what one does. All who may watch see the same city;
- * whether they may is asked of the twin at each call. Thread-safe.
+ * Caches recent snapshots, so that a hundred viewers cost no more than one. All viewers see the same city; the twin
+ * checks their permission on every call. Thread-safe.
  */
 @Service
 class Surveys {
 
-    /** The present is looked over no more often. */
+    /** Minimum interval between live snapshots. */
     private static final Duration FRESH = Duration.ofMillis(1500);
 
     private static final int PAST_MOMENTS = 4;
@@ -45,7 +45,7 @@ class Surveys {
         this.clock = clock;
     }
 
-    /** Empty in an office without a city. */
+    /** Returns the twin, or empty if it is disabled. */
     Optional<Twin> twin() {
         return Optional.ofNullable(twins.getIfAvailable());
     }
@@ -54,13 +54,13 @@ class Surveys {
         return clock.instant();
     }
 
-    /** @throws EngineException.NotFound if there is no city */
+    /** @throws EngineException.NotFound if the twin is disabled */
     Mirror mirror(Actor actor) {
         return twin().orElseThrow(() -> new EngineException.NotFound("city", ""))
                 .mirror(actor);
     }
 
-    /** @param moment empty for the present, which also stands for what has not come yet */
+    /** @param moment empty for the present; a future time also selects the present */
     Survey of(Actor actor, Optional<Instant> moment) {
         Mirror mirror = mirror(actor);
         return moment.filter(now()::isAfter).map(then -> then(mirror, then)).orElseGet(() -> present(mirror));
@@ -89,10 +89,10 @@ class Surveys {
     }
 
     /**
-     * The grades by which a sheet differs from one that was handed out, by their places.
+     * Returns the grades that differ from a previously served layer, by index.
      *
-     * @param since that one's tag
-     * @return empty if it is forgotten or of another edition, or if the whole is shorter
+     * @param since the tag of that layer
+     * @return empty if it was evicted or has another revision, or if sending all grades is shorter
      */
     Optional<Map<Integer, String>> changes(Survey.Sheet sheet, String since) {
         Optional<Survey.Sheet> known = Optional.ofNullable(handedOut.get(since));

@@ -16,15 +16,15 @@ import java.util.function.Supplier;
 import org.chancery.console.city.CityAddress.Part;
 import org.chancery.console.shell.Field;
 
-/** The one moment for which map, alerts, cases and ledger are shown, and the way back to the present. */
+/** Selects the time for the map, alerts, cases and ledger, with a link back to live mode. */
 class TimeBar extends Section {
 
     private static final long serialVersionUID = 1;
 
-    /** The slider spans no more; any other moment is typed. */
+    /** The slider's maximum range; other times must be typed. */
     private static final Duration SPAN = Duration.ofHours(24);
 
-    /** While the journal is younger, a step is ten seconds instead of a minute. */
+    /** While the journal is younger than this, a step is ten seconds instead of a minute. */
     private static final Duration YOUNG = Duration.ofHours(1);
 
     private final Patched live = new Patched("city-live");
@@ -75,7 +75,7 @@ class TimeBar extends Section {
         }
     }
 
-    /** @param since when the journal began */
+    /** @param since the start time of the journal */
     void show(Sight sight, Instant since, Instant now) {
         Scene scene = sight.scene();
         Anchor back = Sight.to(sight.address().without(Part.AT), sight.t("city.live"));

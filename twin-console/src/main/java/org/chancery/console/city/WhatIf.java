@@ -21,7 +21,7 @@ import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.twin.Forecasts;
 import org.chancery.twin.Terms;
 
-/** What each plan would do to a corridor, simulated from the present. The choice itself is made in a case. */
+/** Simulates each plan's effect on a corridor, starting from the present. The plan is then chosen in a case. */
 class WhatIf extends Div {
 
     private static final long serialVersionUID = 1;
@@ -52,7 +52,7 @@ class WhatIf extends Div {
                 next);
     }
 
-    /** @param cases those that are open about it */
+    /** @param cases the corridor's open cases */
     void show(Sight sight, Spot spot, List<CityCase> cases) {
         corridor = spot.id();
         boolean chooses = !ground.isEmpty() && room.offersActs(sight);
@@ -64,7 +64,7 @@ class WhatIf extends Div {
                 .toList());
     }
 
-    /** What the last comparison came to, as the reason for a case; empty if there was none. */
+    /** Returns the result of the last comparison, for use as a case's reason; empty if there was none. */
     String ground() {
         return ground;
     }

@@ -14,10 +14,10 @@ import org.chancery.engine.Alerts.Alert;
 import org.chancery.engine.Dispatch.CityCase;
 import org.chancery.twin.Terms;
 
-/** The city in a person's language. A code that has no text, of somebody else's device, stands as it is. */
+/** Formats city data in the user's language. Codes without a translation, such as third-party ones, are shown as is. */
 record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Locale locale) {
 
-    /** Under which entities have their names. */
+    /** Returns the language tag under which entity names are stored. */
     static String tag(Locale locale) {
         return locale.getLanguage().equals("en") ? "en" : "zh-CN";
     }
@@ -26,7 +26,7 @@ record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Loc
         return texts.getTranslation(key, locale, parameters);
     }
 
-    /** @param kind the beginning of its key, with the dot */
+    /** @param kind the message key prefix, including the dot */
     String code(String kind, Object code) {
         return texts.find(kind + code, locale).orElse(String.valueOf(code));
     }
@@ -84,7 +84,7 @@ record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Loc
         return models.of(open.definitionId(), locale).getOrDefault("title", open.service());
     }
 
-    /** Where it stands, in the words of its model. */
+    /** Returns the case's current steps, as named in its model. */
     String steps(CityCase open) {
         return open.tokens().stream()
                 .flatMap(token -> models.named(open.definitionId(), token, locale).stream())
@@ -96,14 +96,14 @@ record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Loc
         return people.name(id, locale).orElseGet(() -> t(people.unnamed(id)));
     }
 
-    /** With its day only if that is another than the one that is shown. */
+    /** Formats a time, adding the date only if it differs from the displayed day. */
     String clock(Instant at, Instant shown) {
         return time.date(at).equals(time.date(shown))
                 ? DateTimeFormatter.ofPattern("HH:mm:ss").format(at.atZone(time.zone()))
                 : time.second(at, locale);
     }
 
-    /** The same without seconds. */
+    /** Formats a time without seconds, adding the date only if it differs from the displayed day. */
     String minute(Instant at, Instant shown) {
         return time.date(at).equals(time.date(shown)) ? time.hour(at) : time.minute(at, locale);
     }
@@ -112,7 +112,7 @@ record Words(Texts texts, OfficeTime time, People people, ModelTexts models, Loc
         return time.second(at, locale);
     }
 
-    /** What scripts need to write times and numbers. */
+    /** Returns the settings that client scripts need to format times and numbers. */
     Map<String, Object> forScripts() {
         String zone = time.zone().getId();
         return Map.of("language", tag(locale), "zone", zone.equals("Z") ? "UTC" : zone);

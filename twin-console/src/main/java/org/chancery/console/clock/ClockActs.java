@@ -15,7 +15,7 @@ import org.chancery.engine.EngineException.InvalidInput.Problem;
 import org.chancery.engine.Limits;
 import org.chancery.engine.Limits.Ground;
 
-/** Pausing, resuming and extending, as far as the engine says that this person may. */
+/** Offers to pause, resume and extend the legal clock, as far as the engine permits the user. */
 class ClockActs extends Div {
 
     private static final long serialVersionUID = 1;
@@ -26,14 +26,14 @@ class ClockActs extends Div {
     private final transient BiConsumer<Runnable, String> doing;
     private transient Offered offered;
 
-    /** @param doing does an act and tells of it, by the key of the words for its success */
+    /** @param doing runs an action and reports the result, given the key of its success message */
     ClockActs(ClockPanels with, BiConsumer<Runnable, String> doing) {
         this.with = with;
         this.doing = doing;
         addClassName("clock-acts");
     }
 
-    /** A ground that was chosen stays chosen, while the same is offered. */
+    /** Redraws only if the available actions change, so that a selected reason is preserved. */
     void show(String number, Standing standing) {
         Powers powers = standing.powers();
         if (new Offered(number, powers).equals(offered)) {

@@ -20,7 +20,7 @@ import org.chancery.engine.Deadlines.Standing;
 import org.chancery.engine.Deadlines.State;
 import org.chancery.engine.EngineException;
 
-/** The clock of a case and why the case is waiting; for those who may, the acts on it. */
+/** Shows a case's legal clock and why the case is waiting, with clock actions for authorised users. */
 public class ClockPanel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -37,7 +37,7 @@ public class ClockPanel extends Section {
     private String number = "";
     private transient Optional<Standing> shown = Optional.empty();
 
-    /** @param stepDue of the task that it stands above, if that has only hours */
+    /** @param stepDue the due time of the accompanying task, if its limit is measured in hours */
     ClockPanel(ClockPanels with, Optional<Instant> stepDue) {
         this.with = with;
         this.stepDue = stepDue;
@@ -57,7 +57,7 @@ public class ClockPanel extends Section {
         }
     }
 
-    /** @param caseNumber empty to show none */
+    /** @param caseNumber empty to show nothing */
     public void show(String caseNumber) {
         if (!caseNumber.equals(number)) {
             result.removeAll();
@@ -66,7 +66,7 @@ public class ClockPanel extends Section {
         draw(standing());
     }
 
-    /** Counting the queue is too much for each change anywhere: it is done when this case or its clock has changed. */
+    /** Redraws only if this case or its clock changed; counting the queue on every change would be too costly. */
     private void follow() {
         Optional<Standing> now = standing();
         if (!now.equals(shown)) {
@@ -77,7 +77,7 @@ public class ClockPanel extends Section {
     private Optional<Standing> standing() {
         try {
             return number.isEmpty() ? Optional.empty() : with.deadlines().standing(SignedIn.actor(), number);
-        } catch (EngineException.NotFound unseen) { // a task may be somebody's who does not see its case
+        } catch (EngineException.NotFound unseen) { // a task's assignee may lack access to its case
             number = "";
             return Optional.empty();
         }
@@ -85,7 +85,7 @@ public class ClockPanel extends Section {
 
     private void draw(Optional<Standing> standing) {
         shown = standing;
-        // for good: once the case's dates have moved, the old one would pass for the step's own
+        // drop it permanently: if the case's dates move, the old one would look like the step's own
         standing.ifPresent(known ->
                 stepDue = stepDue.filter(due -> !due.equals(known.promised()) && !due.equals(known.statutory())));
         ClockWords words = with.words(getLocale());
@@ -106,7 +106,7 @@ public class ClockPanel extends Section {
         });
     }
 
-    /** The step's own date, unless nothing runs. */
+    /** Returns the step's own due time, unless the clock is paused. */
     private Optional<Instant> hours(Standing standing) {
         return stepDue.filter(due -> standing.state() != State.PAUSED);
     }
@@ -151,7 +151,7 @@ public class ClockPanel extends Section {
         return facts;
     }
 
-    /** What has happened to it. */
+    /** Lists the clock's pauses, extension and escalations. */
     private UnorderedList course(Standing standing, ClockWords words) {
         UnorderedList course = new UnorderedList();
         for (Pause pause : standing.pauses()) {
@@ -175,7 +175,7 @@ public class ClockPanel extends Section {
         return course;
     }
 
-    /** @param done key of the words for it */
+    /** @param done the key of the success message */
     private void act(Runnable act, String done) {
         result.removeAll();
         try {
@@ -194,6 +194,6 @@ public class ClockPanel extends Section {
             result.add(with.refusals().notice(refusal, getLocale()));
             follow();
         }
-        result.getElement().callJsFunction("focus"); // the button that was pressed may be gone
+        result.getElement().callJsFunction("focus"); // the pressed button may have been removed
     }
 }

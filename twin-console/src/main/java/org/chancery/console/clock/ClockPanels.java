@@ -12,7 +12,7 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Deadlines;
 import org.chancery.engine.Tasks;
 
-/** Makes the clock of a case, with what it needs from the rest of the console. */
+/** Creates legal clock panels and holds their dependencies. */
 public record ClockPanels(
         Deadlines deadlines,
         Texts texts,
@@ -22,7 +22,7 @@ public record ClockPanels(
         LiveChanges live,
         InstantSource clock) {
 
-    /** One that shows nothing until it is told {@linkplain ClockPanel#show which case}. */
+    /** Creates a panel that stays empty until it is {@linkplain ClockPanel#show given a case}. */
     public ClockPanel panel() {
         return new ClockPanel(this, Optional.empty());
     }
@@ -33,7 +33,7 @@ public record ClockPanels(
         return panel;
     }
 
-    /** Of a task's case; a task that has only hours shows these in place of the case's days. */
+    /** Creates a panel for a task's case. A task limit measured in hours is shown instead of the case's days. */
     public ClockPanel panel(Tasks.Task task) {
         ClockPanel panel = new ClockPanel(
                 this, task.due().filter(due -> due.isBefore(task.created().plus(Duration.ofDays(1)))));

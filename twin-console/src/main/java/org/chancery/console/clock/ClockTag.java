@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Span;
 import org.chancery.engine.Deadlines.Standing;
 import org.chancery.engine.Deadlines.State;
 
-/** How a case stands in time: a word and an icon, which the colour only underlines. */
+/** Shows a case's deadline status as a label and an icon, so that it does not depend on colour. */
 public class ClockTag extends Span {
 
     private static final long serialVersionUID = 1;

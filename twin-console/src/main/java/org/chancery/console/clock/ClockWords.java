@@ -13,10 +13,10 @@ import org.chancery.engine.Deadlines.State;
 import org.chancery.engine.Deadlines.Waiting;
 import org.chancery.engine.Limits;
 
-/** Says a clock in words, the same to applicant, clerk and supervisor. */
+/** Formats the legal clock, with the same wording for applicants, clerks and supervisors. */
 public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
 
-    /** In two or three words; it stands beside the colour. */
+    /** Returns a short label to accompany the status colour. */
     public String state(Standing standing) {
         if (standing.state() == State.PAUSED && standing.pastPromise()) {
             return say("clock.state.paused-late");
@@ -25,12 +25,12 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
         return say(law ? "clock.state.past-law" : "clock.state." + standing.state());
     }
 
-    /** What is left of the promised limit, or once that is over of the statutory one. */
+    /** Formats the time left until the promised deadline or, once that has passed, the statutory one. */
     public Optional<String> left(Standing standing) {
         return standing.left().map(days -> say(standing.pastPromise() ? "clock.left.law" : "clock.left", days(days)));
     }
 
-    /** Of a step that has only hours. */
+    /** Formats the time left for a step whose limit is measured in hours. */
     String step(Instant due, Instant now) {
         Duration left = Duration.between(now, due);
         return left.isNegative()
@@ -43,7 +43,7 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
         return say(days.count() == 1 ? kind + ".one" : kind, String.valueOf(days.count()));
     }
 
-    /** The day of a deadline, and when on that day it ends. */
+    /** Formats a deadline's date and time of day. */
     public String due(Instant at) {
         return say("clock.due", time.day(at, locale), time.hour(at));
     }
@@ -52,7 +52,7 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
         return say("clock.ground." + ground);
     }
 
-    /** @param lasts whether the clock still stands */
+    /** @param lasts whether the clock is still paused */
     String pause(Pause pause, boolean lasts) {
         String from = time.minute(pause.from(), locale);
         String until = time.minute(pause.until(), locale);
@@ -61,9 +61,9 @@ public record ClockWords(Texts texts, OfficeTime time, Locale locale) {
     }
 
     /**
-     * Why a case is waiting, in one sentence.
+     * Explains in one sentence why a case is waiting.
      *
-     * @param step name of the element that it waits at
+     * @param step the name of the element at which it waits
      */
     public String why(Waiting waiting, String step, Optional<Standing> standing) {
         String at = at(waiting, step);

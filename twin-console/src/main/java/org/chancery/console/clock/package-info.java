@@ -1,2 +1,2 @@
-/** How a case stands in time and what it waits for, as the screens of cases and tasks show it. */
+/** Components that show a case's deadline status and waiting reason in the case and task views. */
 package org.chancery.console.clock;

@@ -35,8 +35,8 @@ import org.chancery.engine.Deadlines.Watched;
 import org.chancery.engine.Shards;
 
 /**
- * What is about to be late, is late, and was closed late in a supervisor's departments. The address holds the list and
- * the page; rows stay where they are until it is opened again.
+ * Lists the at-risk, overdue and closed-late cases in a supervisor's departments. The list and page are in the URL;
+ * rows are not refreshed until the view is reopened.
  */
 @Route("deadlines")
 @RolesAllowed("SUPERVISOR")

@@ -1,2 +1,2 @@
-/** The screen on which supervisors see what is late, or about to be. */
+/** The supervisors' view of overdue and at-risk cases. */
 package org.chancery.console.deadlines;

@@ -25,7 +25,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Twin;
 
-/** What the parts of one person's screen work with. */
+/** The user and the services shared by the components of the devices view. */
 record Depot(
         Actor actor, ControlRoom room, Twin twin, People people, OfficeTime time, Refusals refusals, Locale locale) {
 
@@ -74,7 +74,7 @@ record Depot(
         return button;
     }
 
-    /** A mistyped id is no want of permission; where it is one, the text says so. */
+    /** Uses a neutral title, since a mistyped id is not a permission problem. The text says if it is one. */
     Notice notice(EngineException refusal) {
         return refusal instanceof EngineException.NotPermitted
                 ? new Notice(Notice.Kind.PROBLEM, t("devices.refused"), refusals.text(refusal, locale))
@@ -82,9 +82,9 @@ record Depot(
     }
 
     /**
-     * Makes a change off the UI's thread, with the controls out of use meanwhile.
+     * Applies a change off the UI thread, disabling the controls until it finishes.
      *
-     * @param answer says that it is under way, and then why it was refused, if it was
+     * @param answer shows the progress message, then any error
      */
     <T> void change(Div controls, Div answer, Supplier<T> change, Consumer<T> done) {
         UI ui = UI.getCurrent();
@@ -98,7 +98,7 @@ record Depot(
                     outcome.run();
                 });
             } catch (UIDetachedException gone) {
-                return; // keys that nobody saw are issued anew
+                return; // keys that were never displayed must be reissued
             }
         });
     }
@@ -114,7 +114,7 @@ record Depot(
         }
     }
 
-    /** The keyboard goes there: the button that was pressed may be gone. */
+    /** Moves the focus to the content, because the pressed button may have been removed. */
     static void show(Div answer, Component what) {
         answer.removeAll();
         answer.add(what);

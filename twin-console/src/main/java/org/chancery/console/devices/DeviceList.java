@@ -12,7 +12,7 @@ import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Rows;
 import org.chancery.engine.Devices.Device;
 
-/** The devices that are or were enrolled, a page at a time, and the search among them. */
+/** A searchable, paged list of enrolled and revoked devices. */
 class DeviceList extends Section {
 
     private static final long serialVersionUID = 1;

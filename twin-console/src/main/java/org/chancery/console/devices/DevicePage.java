@@ -19,7 +19,7 @@ import org.chancery.engine.Devices.Device;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Reading;
 
-/** One device: how it stands, what may be done about its key, its households and its faults. */
+/** Shows one device: its status, key actions, households and faults. */
 class DevicePage extends Div {
 
     private static final long serialVersionUID = 1;

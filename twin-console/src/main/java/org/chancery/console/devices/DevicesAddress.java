@@ -6,10 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.StringJoiner;
 
 /**
- * What the screen shows.
+ * The state of the devices view, as encoded in its URL.
  *
  * @param device empty for the list
- * @param page from 0
+ * @param page zero-based page number
  */
 record DevicesAddress(String sought, int page, String device) {
 

@@ -24,24 +24,24 @@ import org.chancery.engine.EngineException;
 import org.chancery.twin.Twin;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** The intake and all devices, or one device. The address holds which, the search and the page. */
+/** Shows the ingest status and all devices, or one device. The device, search text and page are in the URL. */
 @Route("devices")
 @RolesAllowed({"ADMINISTRATOR", "CITY_OPERATOR", "AUDITOR"})
 public class DevicesView extends Screen implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    /** What waits changes without a commit, so it is looked at by the clock. */
+    /** The queue length changes without a commit, so it is polled. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
 
     private final transient Optional<Depot> depot;
     private final Div trouble = new Div();
     private transient DevicesAddress address = DevicesAddress.ALL;
 
-    /** Kept while only the search or the page changes, with the keys that may be shown beside it. */
+    /** Reused while only the search or page changes, which preserves any newly issued keys on screen. */
     private transient Optional<DeviceList> list = Optional.empty();
 
-    /** Empty until a page could be shown. */
+    /** Empty until a page has been rendered successfully. */
     private transient Optional<Runnable> refresh = Optional.empty();
 
     public DevicesView(

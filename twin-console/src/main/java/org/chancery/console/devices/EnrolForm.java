@@ -10,7 +10,7 @@ import org.chancery.console.shell.Field;
 import org.chancery.engine.Devices;
 import org.chancery.engine.EngineException.NotPermitted;
 
-/** Enrols devices, as many as one record holds. It takes no key from a device that works: that is done on its page. */
+/** Enrols as many devices as fit in one record. It never replaces an active device's key; the device page does that. */
 class EnrolForm extends Section {
 
     private static final long serialVersionUID = 1;
@@ -23,7 +23,7 @@ class EnrolForm extends Section {
     private final Div fields;
     private final Div answer = new Div();
 
-    /** Stays when the next attempt is refused, or its keys would be gone with it. */
+    /** Stays visible if the next attempt fails, so that the issued keys are not lost. */
     private final Div issued = new Div();
 
     EnrolForm(Depot depot, Runnable enrolled) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.chancery.console.shell.Rows;
 import org.chancery.twin.Fault;
 
-/** What went wrong with the messages of one device, or of all, newest first and in words. */
+/** Lists and explains the message faults of one device or of all devices, newest first. */
 class FaultList extends Section {
 
     private static final long serialVersionUID = 1;
@@ -25,7 +25,7 @@ class FaultList extends Section {
     private final Div list = new Div();
     private transient Optional<List<Fault>> shown = Optional.empty();
 
-    /** @param device empty for all */
+    /** @param device empty for all devices */
     FaultList(Depot depot, String device) {
         this.depot = depot;
         this.device = device;

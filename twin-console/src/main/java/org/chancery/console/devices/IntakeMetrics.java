@@ -11,7 +11,7 @@ import org.chancery.twin.Twin;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What devices bring to this node, and whether it keeps up. All is 0 in an office without a twin. */
+/** Metrics on this node's device message throughput and backlog. All are 0 if the twin is disabled. */
 @Component
 public class IntakeMetrics implements MeterBinder {
 

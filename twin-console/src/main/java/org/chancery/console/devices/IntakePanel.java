@@ -10,7 +10,7 @@ import org.chancery.console.shell.Facts;
 import org.chancery.console.shell.Notice;
 import org.chancery.twin.Intake.Standing;
 
-/** Whether this node takes messages, and whether it keeps up. */
+/** Shows whether this node accepts device messages, and its backlog. */
 class IntakePanel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -49,7 +49,7 @@ class IntakePanel extends Section {
         readings.setText(depot.t("devices.number", now.readings()));
         faults.setText(depot.t("devices.number", now.faults()));
         String key = "devices.intake." + (!now.taking() ? "shut" : now.holdsBack() ? "full" : "open");
-        if (!key.equals(shown)) { // a notice is read aloud whenever it appears
+        if (!key.equals(shown)) { // screen readers announce a banner each time it appears
             shown = key;
             boolean well = now.taking() && !now.holdsBack();
             state.setText(depot.t(key));

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.chancery.console.shell.Field;
 import org.chancery.console.shell.Notice;
 
-/** Keys, the one time that they are shown. The file is part of the page, so no address leads to it. */
+/** Shows newly issued keys once. The download is embedded in the page, so no server URL exposes it. */
 class IssuedKeys extends Div {
 
     private static final long serialVersionUID = 1;

@@ -1,2 +1,2 @@
-/** The city's devices: how their messages come in, what went wrong with them, and their keys. */
+/** Views of the city's devices: ingest status, faults and keys. */
 package org.chancery.console.devices;

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 import org.chancery.engine.Decision;
 
 /**
- * A decision as a plain HTML table, to be read and not changed. Rows, columns and cells can be marked, always with a word
- * beside the colour. A mark for what the table does not show is passed over.
+ * Renders a decision as a read-only HTML table. Rows, columns and cells can be highlighted, always with a label as well
+ * as a colour. Highlights outside the displayed range are ignored.
  */
 public class DecisionTable extends Div {
 
-    /** Of a longer table only the beginning is shown, and that is said. */
+    /** Larger tables are truncated, with a note. */
     private static final int MOST_CELLS = 10_000;
 
     private static final long serialVersionUID = 1;
@@ -41,7 +41,7 @@ public class DecisionTable extends Div {
     public DecisionTable(Decision decision, Map<String, String> texts) {
         this.decision = decision;
         addClassName("decision-table");
-        // it scrolls sideways, by keyboard too
+        // focusable, so that it can be scrolled horizontally by keyboard
         getElement()
                 .setAttribute("role", "group")
                 .setAttribute("tabindex", "0")
@@ -59,14 +59,14 @@ public class DecisionTable extends Div {
         }
     }
 
-    /** @param rule its id */
+    /** @param rule the rule's id */
     public void markRule(String rule, Tone tone, String word) {
         IntStream.range(0, rows.size())
                 .filter(row -> decision.rules().get(row).id().equals(rule))
                 .forEach(row -> markRow(row, tone, word));
     }
 
-    /** @param row from 0 */
+    /** @param row zero-based index */
     public void markRow(int row, Tone tone, String word) {
         if (row >= 0 && row < rows.size()) {
             rows.get(row).setAttribute("data-tone", name(tone));
@@ -74,21 +74,25 @@ public class DecisionTable extends Div {
         }
     }
 
-    /** @param column from 0, the outputs after the inputs */
+    /** @param column zero-based index; outputs follow inputs */
     public void markColumn(int column, Tone tone, String word) {
         if (column >= 0 && column < heads.size()) {
             note(heads.get(column).setAttribute("data-tone", name(tone)), tone, word);
         }
     }
 
-    /** Counted as for {@link #markRow} and {@link #markColumn}. */
+    /** Highlights a cell, indexed as in {@link #markRow} and {@link #markColumn}. */
     public void markCell(int row, int column, Tone tone, String word) {
         if (row >= 0 && row < rows.size() && column >= 0 && column < heads.size()) {
             note(rows.get(row).getChild(column + 1).setAttribute("data-tone", name(tone)), tone, word);
         }
     }
 
-    /** A table's hit policy in words. @param words translates a key */
+    /**
+     * Describes a table's hit policy.
+     *
+     * @param words translates a key
+     */
     public static String policy(Decision decision, UnaryOperator<String> words) {
         if (!POLICIES.contains(decision.hitPolicy())) {
             return decision.hitPolicy();

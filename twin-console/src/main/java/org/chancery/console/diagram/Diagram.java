@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.chancery.console.shell.BundledScripts;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A BPMN 2.0 diagram that can be moved and zoomed, not changed. Its content is always told in words beside it. */
+/** A read-only BPMN 2.0 diagram with pan and zoom. Its content is always also given as text next to it. */
 @Tag("chancery-diagram")
 @NpmPackage(value = "bpmn-js", version = "18.31.1")
 @JsModule("./diagram/chancery-diagram.js")
@@ -25,12 +25,12 @@ public class Diagram extends Component {
     private static final Pattern LAID_OUT = Pattern.compile("<([\\w.-]+:)?BPMNPlane\\b");
 
     /**
-     * @param tone the element gets the class {@code tone-TONE}
-     * @param notes what is written on it, so that no colour speaks alone
+     * @param tone the element gets the CSS class {@code tone-TONE}
+     * @param notes labels on the element, so that meaning does not depend on colour alone
      */
     public record Mark(String element, String tone, List<Note> notes) {}
 
-    /** @param icon a name of icons.css; empty for none */
+    /** @param icon an icon name from icons.css; empty for none */
     public record Note(String tone, String icon, String text) {}
 
     @Override
@@ -39,12 +39,12 @@ public class Diagram extends Component {
     }
 
     /**
-     * @param xml BPMN 2.0 XML; a model runs without a layout too, and then a sentence stands in its place
-     * @param label what the diagram shows, for those who hear it
-     * @param texts texts of the model; {@code element.<id>} replaces the names in the diagram
-     * @param tokens ids of elements where the case stands
-     * @param passed ids of elements and flows it passed
-     * @param stuck ids of elements where it cannot go on
+     * @param xml BPMN 2.0 XML; if it has no layout, which execution does not need, a message is shown instead
+     * @param label the accessible name
+     * @param texts the model's texts; {@code element.<id>} replaces the names in the diagram
+     * @param tokens ids of the active elements
+     * @param passed ids of the completed elements and flows
+     * @param stuck ids of the elements with incidents
      */
     public void show(
             String xml,
@@ -56,7 +56,7 @@ public class Diagram extends Component {
         show(xml, label, texts, Map.of("tokens", tokens, "passed", passed, "incidents", stuck));
     }
 
-    /** The same with marks on elements or flows, and no case. */
+    /** Shows a diagram with highlighted elements or flows instead of a case's state. */
     public void show(String xml, String label, Map<String, String> texts, List<Mark> marks) {
         show(xml, label, texts, Map.of("marks", marks));
     }
@@ -90,7 +90,7 @@ public class Diagram extends Component {
                         "whole",
                         getTranslation("diagram.whole"))));
         what.putAll(upon);
-        // kept for scripts that add to the drawing once it is there
+        // store the promise for scripts that add to the rendered diagram
         getElement().executeJs("this.drawn = this.show($0)", JSON.writeValueAsString(what));
     }
 

@@ -4,19 +4,21 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A model gives each label the width of its own name, two Chinese characters perhaps, and bpmn-js cuts words to that. */
+/**
+ * Widens narrow labels. A label may be sized for two Chinese characters, and bpmn-js breaks translated words to fit.
+ */
 final class LabelRoom {
 
-    /** In the diagram's units: twelve Latin letters. */
+    /** In diagram units; fits twelve Latin letters. */
     private static final int LEAST_WIDTH = 68;
 
-    /** As modelers write it; a label that is written otherwise stays as it is. */
+    /** Matches the format that modellers write; labels in other formats are left unchanged. */
     private static final Pattern BOUNDS = Pattern.compile("(BPMNLabel>\\s*<\\w+:Bounds x=\")(-?\\d+(?:\\.\\d+)?)"
             + "(\" y=\"[^\"]*\" width=\")(\\d+(?:\\.\\d+)?)(?=\")");
 
     private LabelRoom() {}
 
-    /** The same model with room for a word in each label, around the same middle. For drawing only. */
+    /** Returns the model with each label wide enough for a word, around the same centre. For display only. */
     static String widened(String xml) {
         return BOUNDS.matcher(xml).replaceAll(label -> Matcher.quoteReplacement(widened(label)));
     }

@@ -1,2 +1,2 @@
-/** BPMN diagrams with the places where a case stands. */
+/** BPMN diagrams that show a case's position. */
 package org.chancery.console.diagram;

@@ -11,10 +11,10 @@ import org.chancery.engine.Decision.Column;
 import org.chancery.engine.Decision.Rule;
 import org.jsoup.nodes.Element;
 
-/** A decision on paper. */
+/** Writes a decision into the printable documentation. */
 record DecisionPrint(Decision decision, Words words) {
 
-    /** More do not fit across a page; then a row lists its tests in one cell, and its results in another. */
+    /** More columns do not fit on a page; wider tables get one cell for a rule's inputs and one for its outputs. */
     private static final int MOST_COLUMNS = 12;
 
     void write(Element chapter) {
@@ -65,7 +65,7 @@ record DecisionPrint(Decision decision, Words words) {
                 .collect(Collectors.joining(words.say("semicolon"))));
     }
 
-    /** A plain value as the service's screens call it; any other FEEL as it is written. */
+    /** Formats a literal with the service's label; any other FEEL expression is printed as written. */
     private String entry(Column column, String feel) {
         if (feel.equals("true") || feel.equals("false")) {
             return words.say(feel);

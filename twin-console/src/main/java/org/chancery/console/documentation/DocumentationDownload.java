@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The documentation of an {@link Edition}, for whoever may read its files. */
+/** Serves the documentation of a {@link Edition} to users who may read its files. */
 @RestController
 class DocumentationDownload {
 
@@ -32,7 +32,7 @@ class DocumentationDownload {
     private final Texts texts;
     private final DocumentationSettings settings;
 
-    /** One at a time: the node has cases to run. */
+    /** Renders one document at a time, so that case processing is not slowed down. */
     private final Semaphore press = new Semaphore(1, true);
 
     DocumentationDownload(Engine engine, Texts texts, DocumentationSettings settings) {
@@ -85,7 +85,7 @@ class DocumentationDownload {
                 .body(Pdf.of(manual, settings.fonts()));
     }
 
-    /** Its text is escaped; should that ever fail, the browser is told to run and to fetch nothing. */
+    /** The text is escaped; as a second defence, the content security policy blocks all scripts and requests. */
     private static ResponseEntity<byte[]> html(Manual manual) {
         return ResponseEntity.ok()
                 .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.chancery.engine.Edition;
 import org.springframework.web.util.UriUtils;
 
-/** Leads to an edition's documentation in the user's language, as a page and as PDF, each in a tab of its own. */
+/** Links to a revision's documentation in the user's language, as HTML and as PDF, each in a new tab. */
 public class DocumentationLinks extends Span {
 
     private static final long serialVersionUID = 1;

@@ -6,9 +6,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Under {@code chancery.documentation.*}.
+ * Documentation settings, under {@code chancery.documentation.*}.
  *
- * @param font a {@code .ttf} or {@code .ttc} file with Chinese characters, for PDF; if empty, the usual ones are tried
+ * @param font a {@code .ttf} or {@code .ttc} file with Chinese characters, for PDF; if empty, common system fonts are
+ *     tried
  */
 @ConfigurationProperties("chancery.documentation")
 record DocumentationSettings(@DefaultValue("") String font) {

@@ -15,10 +15,10 @@ import org.chancery.console.documentation.Ink.Fill;
 import org.chancery.console.documentation.Ink.Label;
 import org.chancery.console.documentation.Ink.Line;
 
-/** One plane of a model's layout (BPMN 2.0 §12) in black and white, each step with its number. */
+/** Renders one plane of a model's layout (BPMN 2.0 §12) in black and white, with step numbers. */
 final class Drawing {
 
-    /** Models give a label the width of its name in one language. */
+    /** Minimum label width, since models size labels for one language only. */
     private static final double LABEL_WIDTH = 84;
 
     private final Model model;
@@ -31,7 +31,7 @@ final class Drawing {
         this.words = words;
     }
 
-    /** From the bottom to the top: the larger shapes, the smaller, flows, names. */
+    /** Returns the primitives in painting order: larger shapes, smaller shapes, flows, labels. */
     static List<Ink> of(Model model, Part plane, Words words) {
         Drawing drawing = new Drawing(model, words);
         record Placed(Part shape, Rectangle2D box) {}
@@ -129,7 +129,7 @@ final class Drawing {
         labels.addAll(Lettering.around(words.label(activity), box.getCenterX(), y, box.getWidth() - margin));
     }
 
-    /** Notes, groups and data. */
+    /** Draws annotations, groups and data objects. */
     private void artifact(Part element, Part shape, Rectangle2D box) {
         lines.add(new Line(box, 0.8, !element.kind().startsWith("data"), Fill.NONE));
         element.child("text")
@@ -159,12 +159,12 @@ final class Drawing {
         beside(flow, edge, (points[0] + points[2]) / 2, (points[1] + points[3]) / 2 - 16);
     }
 
-    /** Where the layout puts the name, else at this point. */
+    /** Draws the label at its layout position, or at the given point if it has none. */
     private void beside(Part element, Part layout, double x, double top) {
         Optional<Rectangle2D> box = layout.child("BPMNLabel").flatMap(Drawing::box);
         double width = Math.max(LABEL_WIDTH, box.map(Rectangle2D::getWidth).orElse(0.0));
         List<String> name = Lettering.lines(words.label(element), width);
-        // a name grows away from the shape that it stands above, or to the right of
+        // a label above or to the right of a shape grows away from it
         double longest = name.stream()
                 .mapToDouble(line -> Label.width(line, Lettering.SIZE))
                 .max()

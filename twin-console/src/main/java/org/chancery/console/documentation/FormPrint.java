@@ -12,9 +12,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A form-js schema on paper: what is filled in, by which rules, and what is only shown.
+ * Writes a form-js schema into the documentation: its input fields, their rules and its read-only fields.
  *
- * @param schema in the reader's language; empty if the file is no JSON
+ * @param schema the localised schema; empty if the file is not valid JSON
  */
 record FormPrint(String key, Optional<JsonNode> schema, Words words) {
 
@@ -56,7 +56,7 @@ record FormPrint(String key, Optional<JsonNode> schema, Words words) {
         }
     }
 
-    /** @param list the name of the list whose entries have these fields, if any */
+    /** @param list the label of the enclosing list, if any */
     private void collect(JsonNode holder, String list, List<JsonNode> fields, List<String> shown) {
         for (JsonNode component : holder.path("components")) {
             boolean repeats = text(component, "type").orElse("").equals("dynamiclist");
@@ -88,7 +88,7 @@ record FormPrint(String key, Optional<JsonNode> schema, Words words) {
         if (!options.isEmpty()) {
             rules.appendElement("p").text(words.say("rule.options", options));
         }
-        // as in the engine, what is not marked is personal
+        // as in the engine, unmarked fields are personal
         boolean open = text(field.path("properties"), "privacy").orElse("").equals("public");
         row.appendElement("td").text(words.say(open ? "form.public" : "form.personal"));
     }

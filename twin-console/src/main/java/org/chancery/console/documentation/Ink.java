@@ -3,7 +3,7 @@ package org.chancery.console.documentation;
 import java.awt.Shape;
 import java.awt.geom.Rectangle2D;
 
-/** What a diagram is drawn of, in its own units with y downwards; {@link Svg} and {@link PdfSheets} put it on paper. */
+/** A drawing primitive in diagram units, with y pointing down. Rendered by {@link Svg} and {@link PdfSheets}. */
 sealed interface Ink {
 
     Rectangle2D bounds();
@@ -28,13 +28,13 @@ sealed interface Ink {
     }
 
     /**
-     * One line of text; x and y are the middle of its baseline.
+     * One line of text; x and y are the centre of its baseline.
      *
-     * @param upwards whether it is read from below, as the names of lanes are
+     * @param upwards whether it reads from bottom to top, like lane names
      */
     record Label(String text, double x, double y, double size, boolean upwards) implements Ink {
 
-        /** Estimated, since the reader's font is not known: a Chinese character is square, a letter half as wide. */
+        /** Estimates the width, since the font is unknown: a Chinese character is square, and a letter half as wide. */
         static double width(String text, double size) {
             return size
                     * text.codePoints().mapToDouble(c -> c >= 0x2E80 ? 1 : 0.53).sum();

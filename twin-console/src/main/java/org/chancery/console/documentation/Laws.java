@@ -8,8 +8,9 @@ import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
 /**
- * What a service rests on: the extension property {@code legalBasis} of its processes and steps, with a semicolon between
- * provisions. The text {@code law.<provision>} translates one, so that a provision that is changed loses its translation.
+ * Collects a service's legal basis from the semicolon-separated extension property {@code legalBasis} of its processes
+ * and steps. The text {@code law.<provision>} translates a provision, so changing a provision invalidates its
+ * translation.
  */
 final class Laws {
 
@@ -20,7 +21,7 @@ final class Laws {
         this.words = words;
     }
 
-    /** @param user how to name the element in the chapter */
+    /** @param user the name by which the chapter refers to the element */
     List<String> of(Part element, String user) {
         List<String> provisions = Stream.of(element.property("legalBasis").split("[;；]"))
                 .map(String::strip)
@@ -33,7 +34,7 @@ final class Laws {
         return provisions;
     }
 
-    /** All that {@link #of} has met. */
+    /** Writes all provisions found by {@link #of}. */
     void write(Element chapter) {
         if (users.isEmpty()) {
             chapter.appendElement("p").text(words.say("law.none"));

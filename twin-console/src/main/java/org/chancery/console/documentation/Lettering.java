@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import org.chancery.console.documentation.Ink.Label;
 
-/** Breaks the names in a diagram into lines. A long one is cut here, and stands whole in the list of steps. */
+/** Wraps diagram labels into lines. Long labels are truncated here, but appear in full in the step list. */
 final class Lettering {
 
     static final double SIZE = 12;
@@ -15,7 +15,7 @@ final class Lettering {
 
     private Lettering() {}
 
-    /** @param y of the middle of all lines */
+    /** @param y the vertical centre of the text block */
     static List<Label> around(String text, double x, double y, double width) {
         List<String> lines = lines(text, width);
         return below(lines, x, y - lines.size() * LEADING / 2);

@@ -20,10 +20,10 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.TextNode;
 
-/** The documentation of one edition of a service. It refers to nothing outside itself. */
+/** The self-contained documentation of one revision of a service. */
 final class Manual {
 
-    /** Some hundred pages. */
+    /** Corresponds to a few hundred pages. */
     private static final int MOST_ELEMENTS = 60_000;
 
     private static final int MOST_CHARACTERS = 1_000_000;
@@ -33,10 +33,10 @@ final class Manual {
     final Words words;
     final List<Sheet> sheets = new ArrayList<>();
 
-    /** What stands at the foot of each page: the edition, and the hash of its files. */
+    /** The footer of each page: the revision and the hash of its files. */
     final List<String> foot;
 
-    /** All but the diagram, whose place is before {@code #steps}. */
+    /** The document without the diagram, which is inserted before {@code #steps}. */
     final Document text = Document.createShell("");
 
     private final ModelFiles files;
@@ -44,7 +44,7 @@ final class Manual {
     private final Map<String, Place> forms = new HashMap<>();
     private final Map<String, Place> decisions = new HashMap<>();
 
-    /** @throws Unprintable if it would be too large */
+    /** @throws Unprintable if the document would be too large */
     Manual(String service, Edition edition, ModelFiles files, Words words) {
         this.files = files;
         this.words = words;
@@ -106,7 +106,7 @@ final class Manual {
         foot.forEach(line -> cover.appendElement("p").text(line));
     }
 
-    /** Written in the order in which they need each other. */
+    /** Writes the chapters in dependency order. */
     private void chapters() {
         Element law = chapter("law");
         Element steps = chapter("steps").addClass("page");
@@ -158,7 +158,7 @@ final class Manual {
         }
     }
 
-    /** In the order of the steps that show them, each named after the first. */
+    /** Writes the forms in step order, naming each after the first step that uses it. */
     private void forms(Element chapter) {
         Map<String, FormPrint> left = new LinkedHashMap<>();
         files.ending(".form").forEach((name, content) -> {
@@ -202,7 +202,7 @@ final class Manual {
         }
     }
 
-    /** As a CSS string in which no character means anything. */
+    /** Escapes every character for use in a CSS string. */
     private static String escaped(String line) {
         return line.codePoints().mapToObj("\\%06x"::formatted).collect(Collectors.joining());
     }

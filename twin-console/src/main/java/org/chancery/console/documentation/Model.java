@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One BPMN file, with its steps numbered in the order of the flow. */
+/** A BPMN file with its steps numbered in flow order. */
 final class Model {
 
     private static final int MOST_ELEMENTS = 50_000;
@@ -29,7 +29,7 @@ final class Model {
     private final Map<Part, Integer> numbers = new HashMap<>();
     private final Map<Part, List<Part>> steps = new HashMap<>();
 
-    /** @param before how many steps the service's earlier files have */
+    /** @param before the number of steps in the service's earlier files */
     Model(String xml, int before) {
         parts = Part.read(xml).all().limit(MOST_ELEMENTS + 1L).toList();
         Unprintable.ifMoreThan(MOST_ELEMENTS, parts.size());
@@ -81,7 +81,7 @@ final class Model {
         return Optional.ofNullable(numbers.get(step));
     }
 
-    /** Of several elements with one id, the first has them. */
+    /** Returns the outgoing flows. If several elements share an id, only the first has any. */
     List<Part> flowsFrom(Part step) {
         return step.equals(byId.get(step.id())) ? outgoing.getOrDefault(step.id(), List.of()) : List.of();
     }
@@ -94,7 +94,7 @@ final class Model {
         return Optional.ofNullable(lanes.get(step.id()));
     }
 
-    /** The start events of a process or subprocess, then its other steps, in case no flow leads to them. */
+    /** Returns a scope's start events, then its other steps, in case no flow reaches them. */
     private static Stream<Part> beginnings(Part scope) {
         return Stream.concat(scope.children("startEvent"), scope.children().filter(Model::isStep));
     }
@@ -103,7 +103,7 @@ final class Model {
         return STEPS.matcher(part.kind()).matches();
     }
 
-    /** Reverse postorder: but for loops, each step comes after all that lead to it, and a branch is told to its end. */
+    /** Reverse postorder: except in loops, each step follows all its predecessors, and branches are not interleaved. */
     private List<Part> from(Part first, Set<Part> seen) {
         record Open(Part step, Iterator<Part> next) {}
         Deque<Part> ordered = new ArrayDeque<>();
@@ -124,7 +124,7 @@ final class Model {
         return List.copyOf(ordered);
     }
 
-    /** What follows a step; the one that is visited last is told first. */
+    /** Returns a step's successors in reverse, because the one visited last is listed first. */
     private Iterator<Part> lastFirst(Part step) {
         List<Part> next = new ArrayList<>(flowsFrom(step).reversed().stream()
                 .flatMap(flow -> find(flow.get("targetRef")).stream())

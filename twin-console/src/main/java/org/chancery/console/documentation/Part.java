@@ -8,8 +8,8 @@ import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 
 /**
- * An element of a BPMN file, by its local names. A draft may hold anything: this parser takes what it can, and knows
- * neither entities nor anything outside the text.
+ * An element of a BPMN file, accessed by local names. A draft may contain anything, so the parser is lenient and
+ * resolves neither entities nor external resources.
  */
 record Part(Element element) {
 
@@ -25,7 +25,7 @@ record Part(Element element) {
         return element.attr("id");
     }
 
-    /** Empty if it has no such attribute. */
+    /** Returns the attribute's value, or an empty string if it is missing. */
     String get(String attribute) {
         return element.attributes().asList().stream()
                 .filter(one -> local(one.getKey()).equals(attribute))
@@ -35,7 +35,7 @@ record Part(Element element) {
                 .strip();
     }
 
-    /** A coordinate; 0 if it is none, or further out than anybody draws. */
+    /** Returns a coordinate, or 0 if it is invalid or implausibly large. */
     double number(String attribute) {
         try {
             double number = Double.parseDouble(get(attribute));
@@ -61,12 +61,12 @@ record Part(Element element) {
         return children(kind).findFirst();
     }
 
-    /** Itself and all within, in the file's order. */
+    /** Returns this element and its descendants in document order. */
     Stream<Part> all() {
         return element.stream().map(Part::new);
     }
 
-    /** The value of an extension property; empty if it has none. */
+    /** Returns the value of an extension property, or an empty string if it is missing. */
     String property(String name) {
         return children("extensionElements")
                 .flatMap(extensions -> extensions.children("properties"))
@@ -77,7 +77,7 @@ record Part(Element element) {
                 .orElse("");
     }
 
-    /** What an event waits for or causes, e.g. {@code timerEventDefinition}. */
+    /** Returns the event's definition, such as {@code timerEventDefinition}. */
     Optional<Part> trigger() {
         return children()
                 .filter(child -> child.kind().endsWith("EventDefinition"))

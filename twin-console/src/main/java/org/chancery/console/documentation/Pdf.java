@@ -18,21 +18,21 @@ import org.jsoup.helper.W3CDom;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
-/** A manual as PDF: its text is typeset first, then the diagram is put in and every page gets its foot. */
+/** Renders a manual as PDF: typesets the text, then inserts the diagram pages and adds the footers. */
 final class Pdf {
 
-    /** Stands for a character that no font has. */
+    /** Replaces characters that no font contains. */
     static final char MISSING = '□';
 
     static {
-        XRLog.setLoggingEnabled(false); // it would tell of each document on the standard error stream
+        XRLog.setLoggingEnabled(false); // otherwise it logs every document to standard error
     }
 
     private Pdf() {}
 
     /**
      * @param fonts see {@link Typefaces}
-     * @throws Unprintable if the manual has Chinese in it and none of the fonts has
+     * @throws Unprintable if the manual contains Chinese and no font supports it
      */
     static byte[] of(Manual manual, List<Path> fonts) {
         try (Typefaces typefaces = new Typefaces(fonts)) {
@@ -67,7 +67,7 @@ final class Pdf {
             fonts.stream().skip(1).forEach(font -> builder.useFont(new PDFontSupplier(font), "Noto Sans CJK SC"));
             builder.usePDDocument(document)
                     .useReplacementText(String.valueOf(MISSING))
-                    .useUriResolver((base, uri) -> null) // nothing is fetched
+                    .useUriResolver((base, uri) -> null) // never fetch external resources
                     .withW3cDocument(new W3CDom().fromJsoup(withBookmarks(manual.text)), "")
                     .toStream(out)
                     .run();

@@ -17,14 +17,14 @@ import org.chancery.console.documentation.Ink.Fill;
 import org.chancery.console.documentation.Ink.Label;
 import org.chancery.console.documentation.Ink.Line;
 
-/** What is drawn into a PDF and not typeset: the sheets of the diagram, and the foot of every page. In points. */
+/** Draws the parts of a PDF that are not typeset: diagram pages and footers. Units are points. */
 final class PdfSheets {
 
     private static final float MARGIN = 40;
     private static final float BOTTOM = 52;
     private static final float FOOT = 7.5f;
 
-    /** Characters of one font. */
+    /** Consecutive characters in the same font. */
     private record Run(PDType0Font font, StringBuilder text) {}
 
     private final PDDocument document;
@@ -95,7 +95,7 @@ final class PdfSheets {
         }
     }
 
-    /** @param before the part of the text that lies before the origin: 0, a half, or 1 */
+    /** @param before the fraction of the text that lies before the origin: 0, 0.5 or 1 */
     private void write(PDPageContentStream pen, String text, float size, double before, AffineTransform origin)
             throws IOException {
         List<Run> runs = runs(text);

@@ -5,26 +5,26 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A page of a diagram.
+ * One page of a diagram.
  *
- * @param view the part of the drawing that it shows, of the same proportions as the room on the page
+ * @param view the visible area of the drawing, with the aspect ratio of the printable area
  */
 record Sheet(String title, Rectangle2D view, List<Ink> ink) {
 
-    /** The room on a page of A4 that lies on its side, in points. */
+    /** The printable area of an A4 landscape page, in points. */
     static final double WIDTH = 762;
 
     static final double HEIGHT = 480;
 
-    /** Points for a unit of the diagram, at which its names are 6.5 points high. */
+    /** The scale, in points per diagram unit, at which labels are 6.5 points high. */
     private static final double LEGIBLE = 6.5 / Lettering.SIZE;
 
-    /** Wider than a task, so that each is whole on some page. */
+    /** Wider than a task, so that each task appears in full on some page. */
     private static final double OVERLAP = 110;
 
     private static final int MOST_PARTS = 36;
 
-    /** The whole; and, if its names would be too small to read, its parts, row by row, without the empty ones. */
+    /** Returns an overview page and, if its labels would be illegible, the non-empty detail pages row by row. */
     static List<Sheet> of(String name, List<Ink> ink, Words words) {
         if (ink.isEmpty()) {
             return List.of();

@@ -10,14 +10,14 @@ import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 
 /**
- * The steps of a process in words: what each is, who does it, by what, and what follows under which condition.
+ * Writes the steps of a process: each step's type, performer, details and conditional successors.
  *
- * @param forms by the key with which steps name them
- * @param decisions likewise
+ * @param forms form sections, by the key that steps use
+ * @param decisions decision sections, by the key that steps use
  */
 record StepList(Model model, Words words, Laws laws, Map<String, Place> forms, Map<String, Place> decisions) {
 
-    /** Where in the document something stands. */
+    /** A reference to a section of the document. */
     record Place(String anchor, String title) {}
 
     void write(Element chapter, Part process) {
@@ -98,7 +98,7 @@ record StepList(Model model, Words words, Laws laws, Map<String, Place> forms, M
         return step.get("formRef").isEmpty() ? step.get("formKey") : step.get("formRef");
     }
 
-    /** A duration or a limit of the legal clock in words; anything else as the model has it. */
+    /** Formats a duration or a legal clock limit; anything else is printed as in the model. */
     private String time(String text) {
         try {
             Duration time = Duration.parse(text);
@@ -174,7 +174,7 @@ record StepList(Model model, Words words, Laws laws, Map<String, Place> forms, M
         return line;
     }
 
-    /** Short, since one step may be referred to any number of times. */
+    /** Truncates the name, since a step may be referenced any number of times. */
     private String reference(Part step) {
         return model.number(step).map(number -> number + ". ").orElse("") + Words.brief(words.name(step));
     }

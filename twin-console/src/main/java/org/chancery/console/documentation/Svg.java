@@ -11,7 +11,7 @@ import org.chancery.console.documentation.Ink.Line;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 
-/** A sheet within an HTML page. */
+/** Writes a diagram page as inline SVG. */
 final class Svg {
 
     private Svg() {}
@@ -19,7 +19,7 @@ final class Svg {
     static void draw(Sheet sheet, Element parent) {
         Rectangle2D view = sheet.view();
         Element svg = add(parent, "svg").attr("role", "img").attr("aria-label", sheet.title());
-        // an element would write the name in small letters
+        // Element.attr would convert the name to lower case
         svg.attributes().put("viewBox", numbers(view.getX(), view.getY(), view.getWidth(), view.getHeight()));
         for (Ink ink : sheet.ink()) {
             switch (ink) {

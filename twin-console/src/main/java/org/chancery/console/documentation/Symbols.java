@@ -7,7 +7,7 @@ import java.awt.geom.Path2D;
 import java.util.Map;
 import java.util.Optional;
 
-/** The signs within BPMN's events, gateways and tasks, each drawn around the origin, 20 units wide. */
+/** The symbols inside BPMN events, gateways and tasks, each 20 units wide and centred on the origin. */
 final class Symbols {
 
     private static final Shape ENVELOPE = join(line(-9, -6, 9, -6, 9, 6, -9, 6, -9, -6), line(-9, -6, 0, 1, 9, -6));
@@ -15,7 +15,7 @@ final class Symbols {
     private static final Shape CROSS = join(line(-7, -7, 7, 7), line(7, -7, -7, 7));
     private static final Shape REWIND = line(0, 0, 0, -6, -8, 0, 0, 6, 0, 0, 8, -6, 8, 6, 0, 0);
 
-    /** By the name of the element, or of its event definition. */
+    /** Keyed by the name of the element or of its event definition. */
     private static final Map<String, Shape> ALL = Map.ofEntries(
             Map.entry("exclusiveGateway", CROSS),
             Map.entry("parallelGateway", PLUS),
@@ -57,7 +57,7 @@ final class Symbols {
                 .map(new AffineTransform(scale, 0, 0, scale, x, y)::createTransformedShape);
     }
 
-    /** @param points x, y, x, y */
+    /** @param points alternating x and y coordinates */
     static Path2D line(double... points) {
         Path2D path = new Path2D.Double();
         path.moveTo(points[0], points[1]);

@@ -3,12 +3,12 @@ package org.chancery.console.documentation;
 import java.util.List;
 import org.jsoup.nodes.Element;
 
-/** A table whose head is repeated on each page. Whatever is put into its cells is text, never markup. */
+/** An HTML table whose header repeats on each page. Cell content is always text, never markup. */
 final class Table {
 
     private final Element body;
 
-    /** @param widths of the columns, in parts of their sum */
+    /** @param widths relative column widths */
     Table(Element parent, List<String> heads, List<Integer> widths) {
         Element table = parent.appendElement("table");
         Element head = table.appendElement("thead").appendElement("tr");
@@ -22,7 +22,7 @@ final class Table {
         body = table.appendElement("tbody");
     }
 
-    /** A new row, beginning with these cells. */
+    /** Appends a row that starts with these cells. */
     Element row(String... cells) {
         Element row = body.appendElement("tr");
         List.of(cells).forEach(cell -> row.appendElement("td").text(cell));

@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The fonts of one PDF: Liberation Sans, which PDFBox brings, and one of the system for Chinese. That must have TrueType
- * outlines, since PDFBox embeds no others; Noto Sans CJK has not.
+ * The fonts of one PDF: Liberation Sans, bundled with PDFBox, and a system font for Chinese. PDFBox embeds only
+ * TrueType outlines, so Noto Sans CJK cannot be used.
  */
 final class Typefaces implements Closeable {
 
-    /** Where Debian, Red Hat, macOS and Windows have one. */
+    /** Common font locations on Debian, Red Hat, macOS and Windows. */
     static final List<Path> USUAL = List.of(
                     "/usr/share/fonts/truetype/droid/DroidSansFallbackFull.ttf",
                     "/usr/share/fonts/truetype/wqy/wqy-microhei.ttc",
@@ -44,7 +44,7 @@ final class Typefaces implements Closeable {
     private final List<TrueTypeFont> fonts = new ArrayList<>();
     private final List<Closeable> files = new ArrayList<>();
 
-    /** @param chinese files of which the first that will do is taken */
+    /** @param chinese candidate font files; the first usable one is chosen */
     Typefaces(List<Path> chinese) throws IOException {
         try (InputStream latin = PDDocument.class.getResourceAsStream(LATIN)) {
             fonts.add(new TTFParser().parse(new RandomAccessReadBuffer(latin)));
@@ -84,7 +84,7 @@ final class Typefaces implements Closeable {
         return fonts.size() > 1;
     }
 
-    /** Those that a document is to have, in the order in which they are asked for a character. */
+    /** Embeds the fonts in a document and returns them in fallback order. */
     List<PDType0Font> embedIn(PDDocument document) throws IOException {
         List<PDType0Font> embedded = new ArrayList<>();
         for (TrueTypeFont font : fonts) {
@@ -93,7 +93,7 @@ final class Typefaces implements Closeable {
         return embedded;
     }
 
-    /** The index of the first that has it; -1 if none has. */
+    /** Returns the index of the first font that contains the character, or -1. */
     int having(int character) throws IOException {
         for (int i = 0; i < fonts.size(); i++) {
             if (has(fonts.get(i), character)) {

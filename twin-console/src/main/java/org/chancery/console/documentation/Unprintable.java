@@ -1,6 +1,6 @@
 package org.chancery.console.documentation;
 
-/** Why there is no document. The message is the key of a text that says so, and what to do. */
+/** Thrown if a document cannot be generated. The message is the key of a text with the cause and the remedy. */
 final class Unprintable extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -18,7 +18,7 @@ final class Unprintable extends RuntimeException {
         this.reason = reason;
     }
 
-    /** What a draft's files may make of a node's time and memory ends where this is called. */
+    /** Throws if the count exceeds the limit. Bounds the time and memory that a draft's files can consume. */
     static void ifMoreThan(long most, long count) {
         if (count > most) {
             throw new Unprintable(Reason.TOO_LARGE);

@@ -10,13 +10,13 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.ModelFiles;
 
 /**
- * The console's texts and a service's own, in one language.
+ * The console's messages and a service's texts, in one language.
  *
- * @param own none if the service has none, or a draft's cannot be read: then its models speak for themselves
+ * @param own empty if the service has no texts or a draft's are unreadable; the names in the models are then used
  */
 record Words(Texts console, Locale locale, Map<String, String> own) {
 
-    /** Of one of the service's texts, each of which may be used any number of times. */
+    /** Limits each service text, since it may be used any number of times. */
     private static final int LONGEST = 5_000;
 
     static Words of(Texts console, Locale locale, String service, ModelFiles files) {
@@ -34,7 +34,7 @@ record Words(Texts console, Locale locale, Map<String, String> own) {
                         .collect(Collectors.toMap(key -> key, key -> cut(own.getProperty(key), LONGEST))));
     }
 
-    /** Short enough to refer to something by. */
+    /** Shortens a text for use in a reference. */
     static String brief(String text) {
         return cut(text, 80);
     }
@@ -46,22 +46,22 @@ record Words(Texts console, Locale locale, Map<String, String> own) {
         return text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length) + "…";
     }
 
-    /** @param key after {@code documentation.} */
+    /** @param key the key without the prefix {@code documentation.} */
     String say(String key, Object... parameters) {
         return console.getTranslation("documentation." + key, locale, parameters);
     }
 
-    /** A text of the console whose key comes from a model. */
+    /** Returns a console message whose key comes from a model and may not exist. */
     String find(String key, String otherwise) {
         return console.find(key, locale).orElse(otherwise);
     }
 
-    /** Empty if it has none. */
+    /** Returns the element's label, or an empty string. */
     String label(Part element) {
         return own.getOrDefault("element." + element.id(), element.get("name"));
     }
 
-    /** Its id if it has no label. */
+    /** Returns the element's label, or its id if it has none. */
     String name(Part element) {
         return label(element).isEmpty() ? element.id() : label(element);
     }

@@ -1,2 +1,2 @@
-/** The printable documentation of a service, made from its files alone, as HTML and as PDF (ADR 0047). */
+/** Generates a service's printable documentation from its files alone, as HTML and PDF (ADR 0047). */
 package org.chancery.console.documentation;

@@ -17,10 +17,11 @@ import org.chancery.engine.Duties.Position;
 import org.chancery.engine.EngineException.InvalidInput;
 
 /**
- * The forms with which an administrator changes the chart. Of a new department or position the code is empty.
+ * Creates the forms with which administrators edit the organisation chart. A new department or position has an empty
+ * code.
  *
- * @param chart all of it, as it is shown
- * @param done is told in words what was recorded
+ * @param chart the whole chart, as displayed
+ * @param done receives a message that describes the saved change
  */
 record ChartForms(DutyScreens with, Chart chart, Locale locale, Consumer<String> done) {
 
@@ -54,7 +55,7 @@ record ChartForms(DutyScreens with, Chart chart, Locale locale, Consumer<String>
         return form;
     }
 
-    /** @param departments those it may belong to */
+    /** @param departments the departments that the position may belong to */
     EntryForm of(Position position, List<Department> departments) {
         boolean fresh = position.code().isEmpty();
         Map<String, String> names = departments.stream().collect(Collectors.toMap(Department::code, Department::name));
@@ -92,7 +93,7 @@ record ChartForms(DutyScreens with, Chart chart, Locale locale, Consumer<String>
         return form;
     }
 
-    /** @param positions those of their organisation */
+    /** @param positions the positions in the member's organisation */
     EntryForm of(Member member, List<Position> positions) {
         String person = with.name(member.personId(), locale);
         Map<String, String> names = positions.stream().collect(Collectors.toMap(Position::code, Position::name));
@@ -133,7 +134,7 @@ record ChartForms(DutyScreens with, Chart chart, Locale locale, Consumer<String>
         return field;
     }
 
-    /** The engine would take it for a change of the one that has this code. */
+    /** Without this check, the engine would update the existing entry with the same code. */
     private static void refuseTaken(boolean taken) {
         if (taken) {
             throw new InvalidInput(List.of(new InvalidInput.Problem("code", "duties.code.taken", Map.of())));

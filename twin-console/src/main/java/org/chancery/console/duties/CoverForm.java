@@ -17,15 +17,15 @@ import org.chancery.engine.Duties.Cover;
 import org.chancery.engine.Duties.Member;
 import org.chancery.engine.EngineException.InvalidInput;
 
-/** Names a deputy for whole days of the office's calendar. */
+/** A form for appointing a substitute for whole days in the office's time zone. */
 class CoverForm extends EntryForm {
 
     private static final long serialVersionUID = 1;
     private static final int LAST_YEAR = 9999;
 
     /**
-     * @param coverable person ids of those for whom one may be named
-     * @param services title by key
+     * @param coverable ids of the persons for whom a substitute may be appointed
+     * @param services service titles by key
      */
     CoverForm(
             DutyScreens with,
@@ -64,7 +64,7 @@ class CoverForm extends EntryForm {
         });
     }
 
-    /** With the organisation, where there are several. */
+    /** Adds the organisation to each name if there are several organisations. */
     private UnaryOperator<String> words(DutyScreens with, Map<String, String> staff) {
         boolean several = Set.copyOf(staff.values()).size() > 1;
         return person -> several && staff.containsKey(person)
@@ -86,7 +86,7 @@ class CoverForm extends EntryForm {
         return field.value();
     }
 
-    /** The first moment of the day that is so many after the one entered. */
+    /** Returns the start of the day that is the given number of days after the entered date. */
     private static Instant start(Field field, String name, int days, ZoneId zone) {
         try {
             LocalDate day = LocalDate.parse(field.value());

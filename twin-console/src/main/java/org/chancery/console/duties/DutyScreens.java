@@ -13,19 +13,19 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.Duties;
 
-/** What the screens of duties need from the rest of the console. */
+/** The dependencies of the organisation and substitution views. */
 public record DutyScreens(Duties duties, Refusals refusals, People people, Texts texts) {
 
     /**
-     * For the panel of a task: for whom this person acts, whether they are barred, and handing it over.
+     * Creates the task panel section that shows substitution and four-eyes restrictions and offers a handover.
      *
-     * @param gone is told when the task has gone to somebody else
+     * @param gone called when the task has been handed over
      */
     public Component handover(String taskId, Duties.Handling handling, Consumer<Notice> gone) {
         return new HandoverPanel(this, taskId, handling, gone);
     }
 
-    /** Staff whose account is not at this node are told apart by the end of their pseudonym. */
+    /** Staff without an account on this node are distinguished by the end of their pseudonym. */
     String name(String personId, Locale locale) {
         return people.name(personId, locale)
                 .orElseGet(() -> texts.getTranslation(people.unnamed(personId), locale) + " "

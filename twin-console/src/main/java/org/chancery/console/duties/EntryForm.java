@@ -20,7 +20,7 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.InvalidInput;
 
-/** A few fields and one act. What the engine refuses stands above them, field by field, and what was entered stays. */
+/** A small form with one action. Validation errors are listed above the fields, and the input is preserved. */
 @Tag("form")
 class EntryForm extends HtmlContainer {
 
@@ -33,7 +33,7 @@ class EntryForm extends HtmlContainer {
     private final Div buttons = new Div();
     private final HashMap<String, Field> fields = new HashMap<>();
 
-    /** @param id what the ids of its fields begin with */
+    /** @param id the prefix of the field ids */
     EntryForm(Refusals refusals, String id) {
         this.refusals = refusals;
         this.id = id;
@@ -42,7 +42,7 @@ class EntryForm extends HtmlContainer {
         add(above);
     }
 
-    /** @param name as the engine calls the field in its refusals */
+    /** @param name the field's name in the engine's validation errors */
     Field line(String name, String hint, String value) {
         return field(name, Field.line(id + "-" + name, label(name), hint), value);
     }
@@ -66,14 +66,14 @@ class EntryForm extends HtmlContainer {
         return getTranslation("duties.field." + name);
     }
 
-    /** The codes in a line, however they are parted. */
+    /** Splits a field's value into codes at any common separator. */
     static Set<String> codes(Field field) {
         return BETWEEN.splitAsStream(field.value())
                 .filter(code -> !code.isEmpty())
                 .collect(Collectors.toSet());
     }
 
-    /** Ends the form with its act, which Enter does too. */
+    /** Completes the form with its submit button, which Enter also triggers. */
     void submits(String label, Runnable act) {
         NativeButton submit = new NativeButton(label);
         submit.addClassNames("action", "primary");
@@ -83,7 +83,7 @@ class EntryForm extends HtmlContainer {
         add(buttons);
     }
 
-    /** Another button beside it. */
+    /** Adds a secondary button. */
     void offers(String label, Runnable act) {
         NativeButton button = new NativeButton(label, click -> attempt(act));
         button.addClassNames("action", "plain");
@@ -115,7 +115,7 @@ class EntryForm extends HtmlContainer {
         return new Notice(Notice.Kind.PROBLEM, getTranslation("duties.not-saved"), "", list);
     }
 
-    /** Takes the keyboard there once it is shown. */
+    /** Focuses the component once it is displayed. */
     static <T extends Component> T focused(T shown) {
         shown.getElement().setAttribute("tabindex", "-1").callJsFunction("focus");
         return shown;

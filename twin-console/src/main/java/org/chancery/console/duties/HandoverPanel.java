@@ -12,7 +12,7 @@ import org.chancery.console.shell.Notice;
 import org.chancery.engine.Duties.Handling;
 import org.chancery.engine.EngineException.InvalidInput;
 
-/** With a task: in whose place one acts, whether it must be another person's, and giving it to a colleague. */
+/** Shows whom the user substitutes for and whether another person must do the task, and offers to hand it over. */
 class HandoverPanel extends Div {
 
     private static final long serialVersionUID = 1;

@@ -33,7 +33,7 @@ import org.chancery.engine.Duties.Member;
 import org.chancery.engine.Duties.Position;
 import org.chancery.engine.EngineException;
 
-/** One organisation's departments, positions and staff. Administrators change them; the address says which is shown. */
+/** Shows the departments, positions and staff of the organisation in the URL. Administrators can edit them. */
 @Route("organisation")
 @RolesAllowed({"ADMINISTRATOR", "SUPERVISOR", "AUDITOR"})
 public class OrganisationView extends Screen implements BeforeEnterObserver {
@@ -198,7 +198,7 @@ public class OrganisationView extends Screen implements BeforeEnterObserver {
         }
     }
 
-    /** One form at a time, below what it is about. */
+    /** Opens one form at a time, below the item it edits. */
     private void edit(EntryForm form, Component below, NativeButton opener) {
         form.offers(t("duties.cancel"), () -> {
             editor.removeFromParent();

@@ -14,16 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the engine what this node's accounts say: at the start, and within seconds of an account being added or changed.
- * It tells only what changed here, so two nodes whose files differ do not correct each
- * other for ever.
+ * Sends this node's accounts to the engine at start-up and within seconds of a change. Only local changes are sent, so
+ * two nodes with different files do not overwrite each other endlessly.
  */
 public final class StaffRoll implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaffRoll.class);
     private static final int SECONDS = 3;
 
-    /** So many fit into one record with room to spare. */
+    /** Fits comfortably in one record. */
     private static final int AT_ONCE = 500;
 
     private final Supplier<List<Actor>> accounts;
@@ -38,7 +37,7 @@ public final class StaffRoll implements AutoCloseable {
         this.enrol = enrol;
     }
 
-    /** Returns at once: a node starts also while nothing can be recorded. */
+    /** Does not block, so that a node can start while the ledger is not writable. */
     public StaffRoll started() {
         rounds.scheduleWithFixedDelay(this::look, 0, SECONDS, TimeUnit.SECONDS);
         return this;
@@ -54,9 +53,9 @@ public final class StaffRoll implements AutoCloseable {
                 enrol.accept(some);
                 told.addAll(some);
             }
-        } catch (EngineException e) { // why nothing can be recorded, the node says itself
+        } catch (EngineException e) { // the node already reports why it cannot write
             LOG.debug("Staff enrolment postponed", e);
-        } catch (RuntimeException e) { // or no further round would follow
+        } catch (RuntimeException e) { // an exception would cancel later runs
             LOG.warn("Failed to enrol staff; will retry", e);
         }
     }

@@ -26,7 +26,7 @@ import org.chancery.engine.Duties.Substitution;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
-/** Who stands in for whom: one's own substitutions and those one answers for; naming a deputy, and ending early. */
+/** Lists the substitutions that the user takes part in or manages, and lets the user add them or end them early. */
 @Route("substitutions")
 @RolesAllowed({"CLERK", "SUPERVISOR", "ADMINISTRATOR"})
 public class SubstitutionsView extends Screen {
@@ -110,7 +110,7 @@ public class SubstitutionsView extends Screen {
                 over ? text("–") : end(substitution));
     }
 
-    /** One that was ended before it began has no length. */
+    /** A substitution that was ended before it started has an empty period. */
     private String period(Cover cover) {
         return cover.from().equals(cover.until())
                 ? "–"

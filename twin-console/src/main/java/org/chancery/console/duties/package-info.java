@@ -1,2 +1,2 @@
-/** The organisation, substitutions, and handing a task over. */
+/** Views for the organisation, substitutions and task handover. */
 package org.chancery.console.duties;

@@ -17,7 +17,7 @@ import org.chancery.console.workbench.OpenDraft;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 
-/** Saves each change. What is refused stays here, with the reason, until it is saved or its author gives it up. */
+/** Saves each change. Rejected changes are retained and shown with the error until they are saved or discarded. */
 class Autosave extends Div {
 
     private static final long serialVersionUID = 1;
@@ -31,19 +31,19 @@ class Autosave extends Div {
     private transient OpenDraft open;
     private transient Unsaved unsaved = new Unsaved();
 
-    /** Whether the last refusal passes by itself, as a lost quorum does, or another window's save. */
+    /** True if the last error is temporary, such as a lost quorum or a save from another window. */
     private boolean passing;
 
     private String reason = "";
 
-    /** @param givenUp is to show the draft as it was saved */
+    /** @param givenUp called when changes are discarded; must show the saved draft */
     Autosave(Bench bench, Runnable saved, Runnable givenUp) {
         this.bench = bench;
         this.saved = saved;
         this.givenUp = givenUp;
         addClassName("edit-unsaved");
         Span saving = new Span(getTranslation("edit.saving"));
-        saving.addClassName("saving"); // only the browser knows, so the style sheet shows it
+        saving.addClassName("saving"); // only the browser knows about a save in progress, so CSS shows it
         word.addClassName("settled");
         state.add(saving, word);
         state.setId("save-state");
@@ -55,12 +55,12 @@ class Autosave extends Div {
         });
     }
 
-    /** In a word, for the bar. */
+    /** Returns the short save status for the toolbar. */
     Component state() {
         return state;
     }
 
-    /** @return whether the draft has other files than the editor was handed or has written */
+    /** @return whether the draft's files differ from those that the editor loaded or wrote */
     boolean follow(OpenDraft draft) {
         open = draft;
         boolean behind = unsaved.isBehind(draft.files());
@@ -71,7 +71,7 @@ class Autosave extends Div {
         return behind;
     }
 
-    /** What an editor is to show: the draft's files, and what was not saved. */
+    /** Returns the draft's files with the unsaved changes applied. */
     ModelFiles handOut() {
         return unsaved.upon(open.files());
     }
@@ -86,7 +86,7 @@ class Autosave extends Div {
         showState();
     }
 
-    /** If not, it says why. */
+    /** Returns whether everything is saved, and shows the reason if not. */
     boolean mayBeLeft() {
         if (!unsaved.texts().isEmpty()) {
             tell("edit.unsaved.stay");
@@ -125,7 +125,7 @@ class Autosave extends Div {
         reason = why;
         passing = passes;
         showState();
-        if (!known) { // else it would be read aloud at each key
+        if (!known) { // otherwise screen readers would announce it on every keystroke
             tell("edit.unsaved");
         }
     }

@@ -20,7 +20,7 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Drafts.Comment;
 import org.chancery.engine.EngineException;
 
-/** The comments on a file, the open ones first, and a new one on what is selected. */
+/** Lists a file's comments, unresolved ones first, with a form for commenting on the selected element. */
 class CommentList extends RemarkList {
 
     private static final long serialVersionUID = 1;
@@ -37,7 +37,7 @@ class CommentList extends RemarkList {
     private String file = "";
     private String element = "";
 
-    /** @param attempt does something in the engine, and tells whether it was done */
+    /** @param attempt runs an engine command and returns whether it succeeded */
     CommentList(Bench bench, Predicate<Runnable> attempt, Consumer<String> select, Runnable changed) {
         super("edit-comments", select);
         this.bench = bench;
@@ -73,7 +73,7 @@ class CommentList extends RemarkList {
         list(read());
     }
 
-    /** @param selected empty for the file as a whole */
+    /** @param selected empty for the whole file */
     void about(String selected) {
         element = selected;
         about.setText(getTranslation(
@@ -81,7 +81,7 @@ class CommentList extends RemarkList {
                 selected.isEmpty() ? getTranslation("edit.whole-file") : name(selected, open.texts(getLocale()))));
     }
 
-    /** A save may have named what is selected. */
+    /** Refreshes the selected element's name, which a save may have changed. */
     void nameAnew() {
         about(element);
     }
@@ -100,7 +100,7 @@ class CommentList extends RemarkList {
                 list(now);
             }
         } catch (EngineException unanswered) {
-            return; // the masthead tells of it; the next change asks again
+            return; // the page header reports the outage; the next change retries
         }
     }
 

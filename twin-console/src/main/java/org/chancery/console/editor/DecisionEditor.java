@@ -4,7 +4,7 @@ import com.vaadin.flow.component.dependency.NpmPackage;
 import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
-/** A DMN file in dmn-js: its diagram, its tables and its formulas. */
+/** Edits a DMN file's diagram, tables and expressions in dmn-js. */
 @NpmPackage(value = "dmn-js", version = "17.10.2")
 @NpmPackage(value = "camunda-dmn-moddle", version = "1.3.1")
 final class DecisionEditor extends FileEditor {

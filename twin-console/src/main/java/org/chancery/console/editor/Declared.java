@@ -13,7 +13,7 @@ import org.xml.sax.SAXException;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a draft's files declare: key to a name for people. A file that cannot be read is passed over; the checks name it. */
+/** Maps the keys declared in a draft's files to display names. Skips unreadable files, which the checks report. */
 final class Declared {
 
     private Declared() {}

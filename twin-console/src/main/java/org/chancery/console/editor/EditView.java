@@ -21,7 +21,7 @@ import org.chancery.console.workbench.OpenDraft;
 import org.chancery.console.workbench.Tab;
 import org.chancery.engine.ModelFiles;
 
-/** A draft's files, one at a time in its editor. The address may hold the {@code file}, and an {@code element} of it. */
+/** Edits a draft's files, one at a time. The URL may select a {@code file} and an {@code element} in it. */
 @Route("workbench/edit")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class EditView extends DraftScreen implements BeforeLeaveObserver {
@@ -40,7 +40,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
     private FileEditor editor;
     private boolean flushed;
 
-    /** @param element as the address has it, not what was selected since */
+    /** @param element the element in the URL, not any later selection */
     private record Shown(String draft, String file, String element, boolean editable) {}
 
     public EditView(Bench bench) {
@@ -73,7 +73,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
                 || !before.file().equals(wanted.file())) {
             openAnother();
         } else if ((behind || before.editable() != wanted.editable()) && editor != null) {
-            editor.flush(this::reopen); // what was typed a moment ago is kept, though it may be refused
+            editor.flush(this::reopen); // retain the latest input, even if saving it is rejected
         }
         if (!wanted.element().isEmpty() && (before == null || !before.element().equals(wanted.element()))) {
             select(wanted.element());
@@ -82,7 +82,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
         return desk;
     }
 
-    /** Nobody leaves behind what is not saved, without having said so. */
+    /** Blocks navigation until unsaved changes are saved or explicitly discarded. */
     @Override
     public void beforeLeave(BeforeLeaveEvent event) {
         if (editor == null || flushed) {
@@ -157,7 +157,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
         }
     }
 
-    /** Once the editor has sent all that it had. */
+    /** Must be called only after the editor has been flushed. */
     private void go(String file) {
         flushed = true;
         try {
@@ -198,7 +198,7 @@ public class EditView extends DraftScreen implements BeforeLeaveObserver {
         return parameter("file").filter(editable(draft.files())::contains).orElseGet(() -> main(draft));
     }
 
-    /** The service's own process, or else the first there is; empty if the draft has no files. */
+    /** Returns the service's main process, or else the first process or file; empty if the draft has no files. */
     private static String main(OpenDraft draft) {
         List<String> files = editable(draft.files());
         return Optional.of(draft.draft().service() + ".bpmn")

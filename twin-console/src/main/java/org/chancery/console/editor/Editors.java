@@ -3,12 +3,12 @@ package org.chancery.console.editor;
 import java.util.Optional;
 import org.chancery.console.access.People;
 
-/** Which editor a file gets. */
+/** Selects the editor for a file type. */
 final class Editors {
 
     private Editors() {}
 
-    /** A new one. */
+    /** Creates a new editor for the file. */
     static Optional<FileEditor> of(String file, People people) {
         return Optional.ofNullable(
                 switch (suffix(file)) {
@@ -20,7 +20,7 @@ final class Editors {
                 });
     }
 
-    /** With its dot. */
+    /** Returns the file extension, including the dot. */
     static String suffix(String file) {
         return file.substring(Math.max(0, file.lastIndexOf('.')));
     }

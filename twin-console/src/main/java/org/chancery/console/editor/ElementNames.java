@@ -7,17 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.ModelFiles;
 
-/** The lines {@code element.<id>} in the two files of a process's texts. All other lines stay as they are. */
+/** Reads and updates the {@code element.<id>} lines in a process's two text files, leaving other lines unchanged. */
 final class ElementNames {
 
     private static final String ELEMENT = "element.";
 
     private final ModelFiles files;
 
-    /** Names of the files, the reader's language first; none unless the process has both. */
+    /** The file names, the user's language first; empty unless the process has both. */
     private final List<String> both;
 
-    /** Element id to name, in the reader's language and in the other one. */
+    /** Names by element id, in the user's language and in the other language. */
     record Names(Map<String, String> mine, Map<String, String> other) {}
 
     ElementNames(ModelFiles files, String process, Locale reader) {
@@ -38,7 +38,7 @@ final class ElementNames {
                 : Optional.of(new Names(names(text(both.getFirst())), names(text(both.getLast()))));
     }
 
-    /** @param changes an empty name takes the line away */
+    /** @param changes an empty name removes the line */
     Map<String, String> filesWith(Names changes) {
         return both.isEmpty()
                 ? Map.of()

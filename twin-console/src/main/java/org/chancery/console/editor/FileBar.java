@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.chancery.console.shell.Choice;
 import org.chancery.console.shell.Field;
 
-/** Above the editor: which file it shows, a new one, one less, and whether all is saved. */
+/** The toolbar above the editor: selects, adds and removes files, and shows the save status. */
 class FileBar extends Div {
 
     private static final long serialVersionUID = 1;
@@ -34,7 +34,7 @@ class FileBar extends Div {
         addClassName("edit-bar");
         ofFiles.addClassName("edit-files");
         NativeButton wide = new NativeButton(getTranslation("edit.whole-window"));
-        wide.setId("whole-window"); // edit.js acts on it
+        wide.setId("whole-window"); // handled by edit.js
         wide.addClassName("action");
         wide.getElement().setAttribute("aria-pressed", "false");
         add(ofFiles, state, wide);
@@ -43,7 +43,7 @@ class FileBar extends Div {
     /** @param kept the file that cannot be removed */
     void show(List<String> files, String file, boolean editable, String kept) {
         if (shown.equals(List.of(files, file, editable))) {
-            return; // keeps the focus, and what is being typed
+            return; // preserves the focus and any typed input
         }
         shown = List.of(files, file, editable);
         ofFiles.removeAll();

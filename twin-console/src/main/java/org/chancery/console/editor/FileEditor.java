@@ -14,8 +14,8 @@ import org.chancery.engine.ModelFiles;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Edits one kind of a draft's files, and the texts that go with it; {@code editor/file-element.js} is its half in the
- * browser. It saves nothing itself: it tells what was changed. It is given a box of fixed height, which scrolls.
+ * Edits one type of draft file and its texts; {@code editor/file-element.js} is the client side. It only reports
+ * changes and does not save them. It is placed in a scrolling box of fixed height.
  */
 @JsModule("./editor/chancery-file-editors.js")
 abstract class FileEditor extends Div {
@@ -26,18 +26,22 @@ abstract class FileEditor extends Div {
     private final String kind;
     private final Element board;
 
-    /** Counts the files that were shown: what is told of an earlier one would undo what came since. */
+    /** Incremented on each open. Changes from an earlier generation are ignored, as they would undo later ones. */
     private int opening;
 
     private transient Opened opened;
 
-    /** What the draft had, or was last told. */
+    /** The file contents as loaded or as last reported to the listener. */
     private transient Map<String, String> told;
 
-    /** Is called within the screen's own thread. */
+    /** Called on the view's UI thread. */
     interface Listener {
 
-        /** Soon after the last change of several. @param written file name to whole content, of other files too */
+        /**
+         * Called shortly after the last of a series of changes.
+         *
+         * @param written the full content by file name; may include other files
+         */
         void changed(Map<String, String> written);
 
         /** @param element id of an element, rule or field; empty if none is selected */
@@ -53,26 +57,26 @@ abstract class FileEditor extends Div {
         }
     }
 
-    /** The files of texts with these changes: language to key to text. */
+    /** Applies changes, by language and key, to the text files. */
     interface Wording {
-        /** @return file name to content */
+        /** @return the content by file name */
         Map<String, String> with(Map<String, Map<String, String>> changes);
     }
 
-    /** @param given what the script needs beside the file */
+    /** @param given the data that the client script needs in addition to the file */
     record Kit(Map<String, Object> given, Wording texts) {}
 
     private record Opened(String file, String content, Wording texts, boolean editable, Listener listener) {}
 
     /**
-     * All that differs from what was opened.
+     * All changes since the file was opened.
      *
-     * @param content null if the file does not
-     * @param texts or null
+     * @param content null if the file is unchanged
+     * @param texts may be null
      */
     private record Written(String content, Map<String, Map<String, String>> texts) {}
 
-    /** @param kind names the element, and begins the keys of its words */
+    /** @param kind determines the element name and the prefix of its message keys */
     FileEditor(String kind) {
         this.kind = kind;
         board = new Board(new Element("chancery-" + kind + "-editor")).getElement();
@@ -82,9 +86,9 @@ abstract class FileEditor extends Div {
     abstract Kit kit(ModelFiles files, String file);
 
     /**
-     * Shows a file in place of what it showed.
+     * Opens a file, replacing the current one.
      *
-     * @param files all of the draft's, for what this one refers to
+     * @param files all of the draft's files, for resolving references
      */
     final void open(ModelFiles files, String file, boolean editable, Listener listener) {
         Kit kit = kit(files, file);
@@ -95,22 +99,25 @@ abstract class FileEditor extends Div {
         board.callJsFunction("show", JsonMapper.shared().writeValueAsString(given));
     }
 
-    /** In place of the marks that it has. */
+    /** Replaces the current markers. */
     final void mark(List<Mark> marks) {
         board.callJsFunction("mark", JsonMapper.shared().writeValueAsString(marks));
     }
 
-    /** Selects an element, rule or field, and brings it into sight. */
+    /** Selects an element, rule or field and scrolls it into view. */
     final void select(String element) {
         board.callJsFunction("select", element);
     }
 
-    /** @param then runs once the listener has been told of all that was changed so far */
+    /** @param then runs after the listener has received all pending changes */
     final void flush(Runnable then) {
         board.callJsFunction("flush").then(sent -> then.run(), failed -> then.run());
     }
 
-    /** Of an editor that has these texts before it, and its words among those of {@code files.properties}. */
+    /**
+     * Builds the configuration of an editor that edits these texts and takes its messages from
+     * {@code files.properties}.
+     */
     final Kit kit(TextPair texts, Map<String, Object> more) {
         Map<String, String> words = words("all.", language());
         words.putAll(words(kind + ".", language()));

@@ -22,7 +22,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.ModelFiles;
 
-/** What the checks say of a file. They run beside the page, one at a time: of the saves meanwhile only the last. */
+/** Lists a file's check results. Checks run in the background, one at a time, and skip intermediate saves. */
 class FindingList extends RemarkList {
 
     private static final long serialVersionUID = 1;
@@ -35,7 +35,7 @@ class FindingList extends RemarkList {
     private String file = "";
     private boolean busy;
 
-    /** The last that was found, which holds for all files of its revision. */
+    /** The latest result, which covers all files of its revision. */
     private transient Checked last;
 
     private record Checked(ModelFiles files, Verdict verdict) {}
@@ -85,7 +85,7 @@ class FindingList extends RemarkList {
                     }
                 });
             } catch (UIDetachedException gone) {
-                return; // nobody waits for it any more
+                return; // the page was closed
             }
         });
     }

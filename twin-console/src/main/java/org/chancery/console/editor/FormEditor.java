@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.Texts;
 import org.chancery.engine.ModelFiles;
 
-/** A form in the editor of form-js. The words of its fields go into the texts of the process that uses it. */
+/** Edits a form in the form-js editor. Field labels are stored in the texts of the process that uses the form. */
 @NpmPackage(value = "@bpmn-io/form-js-editor", version = "1.23.0")
 final class FormEditor extends FileEditor {
 

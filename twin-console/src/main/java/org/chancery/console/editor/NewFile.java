@@ -3,7 +3,7 @@ package org.chancery.console.editor;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What can be added to a draft, and what it holds at first. Its name is its key too. */
+/** A type of file that can be added to a draft, with its initial content. The file's name is also its key. */
 enum NewFile {
     FORM(".form", """
             {
@@ -63,7 +63,7 @@ enum NewFile {
         this.text = text;
     }
 
-    /** Such a name needs no escaping in XML or JSON. */
+    /** Accepts only names that need no escaping in XML or JSON. */
     static boolean isName(String name) {
         return name.matches("[A-Za-z][A-Za-z0-9_-]{0,39}");
     }
@@ -72,7 +72,7 @@ enum NewFile {
         return name + suffix;
     }
 
-    /** File name to content; a process comes with its texts. */
+    /** Returns the content by file name. A process includes its text files. */
     Map<String, String> files(String name) {
         Map<String, String> files = new HashMap<>(Map.of(file(name), text.formatted(name)));
         if (this == PROCESS) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.ModelFiles;
 
-/** A BPMN file in the modeler of bpmn-js. It changes the names of elements in the process's texts along with it. */
+/** Edits a BPMN file in the bpmn-js modeller, and updates the element names in the process's texts. */
 @NpmPackage(value = "bpmn-js", version = "18.31.1")
 @NpmPackage(value = "bpmn-js-properties-panel", version = "5.65.3")
 @NpmPackage(value = "@bpmn-io/properties-panel", version = "3.58.1")

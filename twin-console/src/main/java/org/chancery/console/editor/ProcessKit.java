@@ -16,7 +16,7 @@ import org.chancery.engine.ModelFiles;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the modeler needs beside its file: words, our templates and extension properties, and what can be chosen. */
+/** Builds the BPMN modeller's options: messages, element templates, extension properties and selectable values. */
 final class ProcessKit {
 
     private static final JsonNode TEMPLATES = json("element-templates.json");
@@ -48,7 +48,7 @@ final class ProcessKit {
                 "offers", offers);
     }
 
-    /** Those that have a name here, or accounts, or a task in the draft. */
+    /** Returns the departments that have a display name, an account or a task in the draft. */
     private static Map<String, String> departments(ModelFiles files, Set<String> staffed, Locale language) {
         Map<String, String> departments = texts("org.chancery.console.messages", "org.", language);
         departments.remove("public");
@@ -59,7 +59,7 @@ final class ProcessKit {
         return departments;
     }
 
-    /** Those whose keys begin so, by the rest of their keys. */
+    /** Returns a bundle's messages that have this key prefix, with the prefix removed. */
     static Map<String, String> texts(String name, String prefix, Locale language) {
         ResourceBundle bundle = ResourceBundle.getBundle(name, language);
         Map<String, String> texts = new TreeMap<>();

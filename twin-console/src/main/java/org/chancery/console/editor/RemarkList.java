@@ -7,7 +7,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** A list below the editor of what is said about elements of its file. */
+/** A list below the editor with annotations on the elements of the open file. */
 abstract class RemarkList extends NativeDetails {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ abstract class RemarkList extends NativeDetails {
         setId(id);
     }
 
-    /** Leads to the element in the editor. */
+    /** Returns a link that selects the element in the editor. */
     final Component place(String element, Map<String, String> texts) {
         if (element.isEmpty()) {
             return new Span(getTranslation("edit.whole-file"));

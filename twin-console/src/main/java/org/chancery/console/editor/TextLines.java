@@ -12,10 +12,12 @@ import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** A {@code .properties} file, in which texts are changed while comments, order and all other lines stay. Immutable. */
+/**
+ * An immutable {@code .properties} file whose values can be changed while preserving comments, order and other lines.
+ */
 final class TextLines {
 
-    /** @param written one line with its end, or several that backslashes join */
+    /** @param written one line with its terminator, or several joined by backslashes */
     private record Entry(String written, Optional<Map.Entry<String, String>> text) {}
 
     private final List<Entry> entries = new ArrayList<>();
@@ -35,7 +37,7 @@ final class TextLines {
         entries.add(read(entry.toString()));
     }
 
-    /** Key to text, in the file's order. */
+    /** Returns the values by key, in file order. */
     Map<String, String> texts() {
         Map<String, String> texts = new LinkedHashMap<>();
         entries.forEach(entry -> entry.text().ifPresent(text -> texts.put(text.getKey(), text.getValue())));
@@ -43,9 +45,9 @@ final class TextLines {
     }
 
     /**
-     * A changed text keeps its place; a new one follows the key that sorts next before it.
+     * Returns the updated file. Changed values stay in place; a new key follows its alphabetical predecessor.
      *
-     * @param changes key to text; an empty text takes the line away
+     * @param changes values by key; an empty value removes the line
      */
     String with(Map<String, String> changes) {
         TreeMap<String, String> present = new TreeMap<>(texts());
@@ -104,7 +106,7 @@ final class TextLines {
         try {
             return new Entry(written, text(written));
         } catch (IllegalArgumentException badEscape) {
-            return new Entry(written, text(written.replace("\\", "\\\\"))); // shown as it stands, to be mended
+            return new Entry(written, text(written.replace("\\", "\\\\"))); // show it verbatim, so that the user can fix it
         }
     }
 

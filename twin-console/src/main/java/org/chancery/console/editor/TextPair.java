@@ -11,7 +11,7 @@ import org.chancery.engine.ModelFiles;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The files that hold one process's texts, a language each. Immutable. */
+/** The files that hold a process's texts, one per language. Immutable. */
 final class TextPair {
 
     static final TextPair NONE = new TextPair(ModelFiles.of(Map.of()), Map.of());
@@ -21,7 +21,7 @@ final class TextPair {
 
     private final ModelFiles files;
 
-    /** Language to file name; the file need not be there yet. */
+    /** File names by language; a file may not exist yet. */
     private final Map<String, String> names;
 
     private TextPair(ModelFiles files, Map<String, String> names) {
@@ -29,13 +29,13 @@ final class TextPair {
         this.names = names;
     }
 
-    /** That which this file is one of; the file alone, if its name tells no language. */
+    /** Returns the set that contains this file, or only the file if its name has no language suffix. */
     static TextPair of(ModelFiles files, String file) {
         Matcher name = NAME.matcher(file);
         return name.matches() ? ofProcess(files, name.group(1)) : new TextPair(files, Map.of("text", file));
     }
 
-    /** That of a process that uses the form; else the first there is. */
+    /** Returns the texts of a process that uses the form, or otherwise the first set of texts. */
     static TextPair ofForm(ModelFiles files, String file) {
         String reference = "formRef=\"" + id(files.texts().get(file)) + '"';
         List<String> users = files.ending(".bpmn").values().stream()
@@ -60,11 +60,11 @@ final class TextPair {
         try {
             return JsonMapper.shared().readTree(form).path("id").asString("");
         } catch (JacksonException unreadable) {
-            return ""; // the editor says so
+            return ""; // the editor reports the error
         }
     }
 
-    /** For each language, pairs of key and text in the order of its file. */
+    /** Returns each language's key and text pairs, in file order. */
     Map<String, List<List<String>>> all() {
         Map<String, List<List<String>>> all = new LinkedHashMap<>();
         names.forEach((language, file) -> all.put(
@@ -76,8 +76,8 @@ final class TextPair {
     }
 
     /**
-     * @param changes language to key to text
-     * @return file name to content
+     * @param changes texts by language and key
+     * @return the content by file name
      */
     Map<String, String> with(Map<String, Map<String, String>> changes) {
         Map<String, String> written = new HashMap<>();

@@ -3,7 +3,7 @@ package org.chancery.console.editor;
 import java.util.Map;
 import org.chancery.engine.ModelFiles;
 
-/** A file of texts, beside that of the other language. */
+/** Edits a text file side by side with its counterpart in the other language. */
 final class TextsEditor extends FileEditor {
 
     private static final long serialVersionUID = 1;

@@ -9,10 +9,10 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.chancery.engine.ModelFiles;
 
-/** What one window has changed and not yet saved, and upon which texts: so it never undoes another's work unasked. */
+/** One window's unsaved changes and the texts they are based on, so that it never silently overwrites other edits. */
 final class Unsaved {
 
-    /** A download reads it from another thread. */
+    /** Concurrent, because downloads read it from another thread. */
     private final SortedMap<String, String> written = new ConcurrentSkipListMap<>();
 
     private final SortedMap<String, String> seen = new TreeMap<>();
@@ -21,7 +21,7 @@ final class Unsaved {
         return new TreeMap<>(written);
     }
 
-    /** These files with the changes; later changes are taken to be made upon them. */
+    /** Returns these files with the changes applied, and makes them the base of later changes. */
     ModelFiles upon(ModelFiles saved) {
         seen.keySet().retainAll(written.keySet());
         saved.texts().forEach((file, text) -> {
@@ -49,7 +49,7 @@ final class Unsaved {
         return !seen.equals(saved.texts());
     }
 
-    /** The changed files that somebody else has changed too, and otherwise. */
+    /** Returns the changed files that were also changed elsewhere, to different content. */
     Set<String> overtakenIn(ModelFiles saved) {
         Set<String> overtaken = new TreeSet<>(written.keySet());
         overtaken.removeIf(file -> {

@@ -1,2 +1,2 @@
-/** The editors of a draft's files, and the screen that holds them. */
+/** The editors for draft files, and the view that hosts them. */
 package org.chancery.console.editor;

@@ -4,18 +4,18 @@ import java.util.Set;
 import org.chancery.engine.Dispatch.Effect;
 import org.chancery.twin.Terms;
 
-/** Which way a measured effect went. */
+/** The direction of a measured effect. */
 enum Change {
     BETTER,
     WORSE,
     UNCHANGED,
-    /** Of a quantity that an analyst has chosen, and of which nobody has said which way is better. */
+    /** A change in an analyst-defined quantity whose desirable direction is unknown. */
     OTHER;
 
     private static final Set<String> LESS_IS_BETTER = Set.of(Terms.TRAVEL_TIME, Terms.AQI);
     private static final Set<String> MORE_IS_BETTER = Set.of("trusted");
 
-    /** Readings differ by so much from one quarter of an hour to the next without anybody's doing. */
+    /** The natural relative variation of readings from one quarter of an hour to the next. */
     private static final double NOISE = 0.03;
 
     static Change of(Effect effect) {

@@ -23,7 +23,7 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.Twin;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** Before and after of each closed case of the city, in words; what got worse is told like what got better. */
+/** Describes the state before and after each closed city case, presenting bad and good outcomes alike. */
 @Route(value = "city/effects", layout = PublicLayout.class)
 @AnonymousAllowed
 public class EffectsView extends Screen {

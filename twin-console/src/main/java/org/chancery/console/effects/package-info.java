@@ -1,2 +1,2 @@
-/** What the city's cases have changed, for anybody to read. */
+/** The public view of the effects of city cases. */
 package org.chancery.console.effects;

@@ -24,7 +24,7 @@ import org.chancery.engine.Enactments.State;
 import org.chancery.engine.Enactments.Step;
 import org.chancery.engine.EngineException;
 
-/** Where a draft is proposed, approved or returned, and what has become of it. */
+/** Lets users propose, approve or return a draft, and shows its release history. */
 @Route("workbench/approval")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ApprovalView extends DraftScreen {
@@ -36,7 +36,7 @@ public class ApprovalView extends DraftScreen {
     private transient OpenDraft open;
     private transient Seen seen;
 
-    /** @param progress of the newest, if that is in force */
+    /** @param progress the migration progress of the latest release, if it is active */
     private record Seen(List<Enactment> enactments, Optional<Progress> progress) {}
 
     public ApprovalView(Bench bench, Clock clock) {
@@ -84,11 +84,11 @@ public class ApprovalView extends DraftScreen {
                 show();
             }
         } catch (EngineException unanswered) {
-            return; // the masthead tells of it; the next change asks again
+            return; // the page header reports the outage; the next change retries
         }
     }
 
-    /** What is wrong with a field is for the form to say. */
+    /** Runs an action. Validation errors are rethrown for the form to display. */
     private void act(Runnable act) {
         try {
             act.run();

@@ -10,7 +10,7 @@ import org.chancery.engine.Backtests;
 import org.chancery.engine.Comparisons.Severity;
 import org.chancery.engine.Enactments.Evidence;
 
-/** What was found of a revision, each with the way to the screen that has all of it. */
+/** Summarises the evidence for a revision, with links to the full results. */
 class Attached extends UnorderedList {
 
     private static final long serialVersionUID = 1;
@@ -23,7 +23,7 @@ class Attached extends UnorderedList {
 
     private final String draft;
 
-    /** @param replaces whether there is a version before it, and so a past */
+    /** @param replaces whether an earlier version exists, so that there is a history to backtest */
     Attached(Evidence evidence, boolean replaces) {
         this.draft = evidence.revision().draft();
         addClassName("attached");

@@ -40,7 +40,9 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Models;
 import org.chancery.ledger.Receipt;
 
-/** Which version of a service was in force on a day, with what proves it. The address holds {@code service} and {@code at}. */
+/**
+ * Shows which version of a service was effective on a day, with proof. The URL holds {@code service} and {@code at}.
+ */
 @Route("in-force")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class InForceView extends Screen implements BeforeEnterObserver {

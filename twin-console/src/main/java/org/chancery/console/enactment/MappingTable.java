@@ -20,7 +20,7 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Operations.Mapping;
 
-/** What a migration would make of the steps at which cases stand or can stand. */
+/** Shows how a migration would map the steps at which cases are or can be waiting. */
 class MappingTable extends Div {
 
     private static final long serialVersionUID = 1;

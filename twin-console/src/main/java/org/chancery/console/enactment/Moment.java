@@ -7,14 +7,15 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** The moment that an address asks about. */
+/** Parses the point in time given in a URL. */
 public final class Moment {
 
     private Moment() {}
 
     /**
-     * @param text an instant in ISO 8601, or a day in the office's zone: that stands for its end, and today for now
-     * @return empty if it is neither
+     * @param text an ISO 8601 instant, or a date in the office's zone, which means the end of that day, or now if it is
+     *     today
+     * @return empty if the text is invalid
      */
     public static Optional<Instant> of(String text, ZoneId zone, Instant now) {
         try {

@@ -19,7 +19,7 @@ import org.chancery.engine.Enactments.Enactment;
 import org.chancery.engine.Enactments.Shipped;
 import org.chancery.engine.EngineException;
 
-/** What waits for approval or for its date, and services of this release that wait for an analyst; hidden if nothing does. */
+/** Lists releases awaiting approval or their date, and bundled service updates awaiting an analyst. Hidden if empty. */
 public class PendingProposals extends Section {
 
     private static final long serialVersionUID = 1;
@@ -45,14 +45,14 @@ public class PendingProposals extends Section {
         try {
             show();
         } catch (EngineException unanswered) {
-            return; // the masthead tells of it; the next change asks again
+            return; // the page header reports the outage; the next change retries
         }
     }
 
     private void show() {
         List<Enactment> pending = bench.workbench().enactments().pending(actor);
         if (pending.equals(shown)) {
-            return; // drawing them again would take the focus
+            return; // redrawing would lose the focus
         }
         shown = pending;
         setVisible(!pending.isEmpty() || !heldBack.isEmpty());

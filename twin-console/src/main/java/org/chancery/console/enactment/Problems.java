@@ -7,12 +7,12 @@ import org.chancery.console.shell.Field;
 import org.chancery.console.workbench.Bench;
 import org.chancery.engine.EngineException;
 
-/** Says beside each field what the engine has found wrong with it. */
+/** Shows the engine's validation errors next to their fields. */
 record Problems(Bench bench, Map<String, Field> fields) {
 
     private static final String KIND = "enactment-problem";
 
-    /** Does an act; if it is refused for what was entered, the first such field gets the focus. */
+    /** Runs an action. If its input is invalid, shows the errors and focuses the first invalid field. */
     void shownOf(Runnable act) {
         fields.values().forEach(Problems::clear);
         try {

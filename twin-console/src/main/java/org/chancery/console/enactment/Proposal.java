@@ -35,7 +35,7 @@ import org.chancery.engine.Enactments.State;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Workbench;
 
-/** What was proposed, with all that is attached, and what this person can do about it. */
+/** Shows a release proposal, its evidence and the actions available to the user. */
 class Proposal extends Div {
 
     private static final long serialVersionUID = 1;
@@ -47,7 +47,7 @@ class Proposal extends Div {
     private final transient Consumer<Runnable> acting;
     private final transient Words words;
 
-    /** @param acting does an act, and shows what came of it */
+    /** @param acting runs an action and shows its result */
     Proposal(
             Bench bench, OpenDraft draft, Enactment enactment, Optional<Progress> progress, Consumer<Runnable> acting) {
         this.bench = bench;
@@ -122,7 +122,7 @@ class Proposal extends Div {
         return new NativeDetails(getTranslation("enact.scenarios.passed"), played);
     }
 
-    /** Of the revision that was proposed, whatever was saved since. */
+    /** Lists the changes in the proposed revision, ignoring later saves. */
     private Component changes() {
         Workbench workbench = bench.workbench();
         ModelFiles proposed =

@@ -29,7 +29,7 @@ import org.chancery.engine.Enactments.Rule;
 import org.chancery.engine.Enactments.Terms;
 import org.chancery.engine.EngineException;
 
-/** Asks for the terms of a proposal, while what is to be attached is gathered beside the page. */
+/** A form for the terms of a release proposal. The evidence is collected in the background. */
 class ProposalForm extends Div {
 
     private static final long serialVersionUID = 1;
@@ -51,8 +51,8 @@ class ProposalForm extends Div {
     private transient Evidence evidence;
 
     /**
-     * @param earlier of a proposal of this draft that came to nothing
-     * @param acting does an act, and shows what came of it
+     * @param earlier the terms of an earlier, unsuccessful proposal of this draft
+     * @param acting runs an action and shows its result
      */
     ProposalForm(Bench bench, OpenDraft draft, LocalDate today, Optional<Terms> earlier, Consumer<Runnable> acting) {
         this.bench = bench;
@@ -140,7 +140,7 @@ class ProposalForm extends Div {
                     showing.run();
                 });
             } catch (UIDetachedException gone) {
-                return; // nobody waits for it any more
+                return; // the page was closed
             }
         });
     }
@@ -191,7 +191,7 @@ class ProposalForm extends Div {
                 rule() == Rule.KEEP ? Map.of() : table.renamed());
     }
 
-    /** What is no date is refused like one of the past; it must not pass for 'at once'. */
+    /** Maps invalid input to a past date, so that it is rejected rather than treated as 'immediately'. */
     private static Optional<LocalDate> date(Field field) {
         try {
             return field.isVisible() ? Optional.of(LocalDate.parse(field.value())) : Optional.empty();

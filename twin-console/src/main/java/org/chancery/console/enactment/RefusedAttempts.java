@@ -11,7 +11,7 @@ import org.chancery.console.workbench.Bench;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Enactments.Attempt;
 
-/** Who has tried to change what is in force, and was refused. */
+/** Lists the rejected attempts to change an active model. */
 class RefusedAttempts extends Section {
 
     private static final long serialVersionUID = 1;

@@ -15,8 +15,8 @@ import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios.Report;
 
 /**
- * What stands behind the attached figures, for whoever decides: each warning in words, and how much of the models the
- * scenarios reach. It takes seconds, so it is found on request and beside the page.
+ * Shows approvers the details behind the evidence: each warning, and the scenario coverage. This takes seconds, so it
+ * runs on request in the background.
  */
 class SecondLook extends Div {
 
@@ -27,7 +27,7 @@ class SecondLook extends Div {
     private final NativeButton ask;
     private final Div found = new Div();
 
-    /** @param draft at the revision that was proposed */
+    /** @param draft the draft at the proposed revision */
     SecondLook(Bench bench, OpenDraft draft) {
         this.bench = bench;
         this.draft = draft;
@@ -52,7 +52,7 @@ class SecondLook extends Div {
                     showing.run();
                 });
             } catch (UIDetachedException gone) {
-                return; // nobody waits for it any more
+                return; // the page was closed
             }
         });
     }

@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/** Has it recorded when somebody asks for a screen of the workbench who is not admitted to it. */
+/** Records attempts to open a workbench view without permission. */
 @Component
 class TurnedAway implements VaadinServiceInitListener {
 
@@ -44,7 +44,7 @@ class TurnedAway implements VaadinServiceInitListener {
     private void record(Actor actor) {
         try {
             engine.workbench().enactments().refused(actor, Enactments.Way.SCREEN);
-        } catch (EngineException unrecorded) { // the refusal stands
+        } catch (EngineException unrecorded) { // access is denied regardless
             LOG.warn("Failed to record a denied workbench access: {}", unrecorded.toString());
         }
     }

@@ -15,7 +15,7 @@ import org.chancery.engine.Enactments.State;
 import org.chancery.engine.Enactments.Step;
 import org.chancery.engine.Enactments.Terms;
 
-/** An enactment in the reader's language. */
+/** Formats releases in the user's language. */
 record Words(Bench bench, Locale locale) {
 
     String state(Enactment enactment) {
@@ -27,7 +27,7 @@ record Words(Bench bench, Locale locale) {
         };
     }
 
-    /** Who did it, and when. */
+    /** Formats a step with its actor and time. */
     String step(Step step) {
         return text(
                 "enact.did." + step.state(),

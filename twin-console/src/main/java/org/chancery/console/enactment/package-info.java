@@ -1,2 +1,2 @@
-/** Proposing a draft, approving it, and what was in force when. */
+/** Views for proposing and approving releases, and for finding the version effective at a given time. */
 package org.chancery.console.enactment;

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The certificate of an erasure, as a file to keep and to check. */
+/** Serves erasure certificates as verifiable files. */
 @RestController
 class CertificateDownload {
 
@@ -48,7 +48,7 @@ class CertificateDownload {
                                     .build()
                                     .toString())
                     .body(file);
-        } catch (EngineException.NotPermitted hidden) { // looks like one that does not exist
+        } catch (EngineException.NotPermitted hidden) { // do not reveal that it exists
             throw new EngineException.NotFound("certificate", id);
         }
     }

@@ -15,7 +15,7 @@ import org.chancery.engine.Erasures.Course;
 import org.chancery.engine.Erasures.State;
 import org.chancery.engine.Households;
 
-/** One erasure: whom it concerns, where it stands, and the decision, if it is this officer's to take. */
+/** Shows an erasure's subject and status, and lets the data officer decide on it if permitted. */
 class DecisionPanel extends Section {
 
     private static final long serialVersionUID = 1;

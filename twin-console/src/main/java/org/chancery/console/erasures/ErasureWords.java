@@ -21,7 +21,7 @@ import org.chancery.engine.Erasures.State;
 import org.chancery.engine.Households.Tenancy;
 import org.chancery.engine.Notices;
 
-/** Erasures in the words of one reader. */
+/** Formats erasures in the user's language. */
 public final class ErasureWords {
 
     private final Texts texts;
@@ -45,7 +45,10 @@ public final class ErasureWords {
         return say(locale, key, String.join(", ", erasure.pending()));
     }
 
-    /** Whom a person of a case is, as far as the officer may know: which fields, and of lists what tells entries apart. */
+    /**
+     * Identifies a data subject as far as the officer may know: by field labels and, for list entries, distinguishing
+     * values.
+     */
     Div whom(Person person, Locale locale) {
         Div whom = new Div();
         whom.addClassName("entry-fields");
@@ -77,14 +80,14 @@ public final class ErasureWords {
                 .orElse(name);
     }
 
-    /** The texts of an entry, without the machine's marks around them. */
+    /** Returns an entry's values without the JSON syntax. */
     private static String plain(String json) {
         return List.of(json.replaceAll("[\\[\\]{}]", "").split(",")).stream()
                 .map(member -> member.replaceAll("^\"[^\"]*\":", "").replace("\"", ""))
                 .collect(Collectors.joining(", "));
     }
 
-    /** Nothing but its time tells a household from the others. */
+    /** Identifies a household by its tenancy period, the only thing that distinguishes it. */
     String household(Tenancy tenancy, Locale locale) {
         String key = "households.span" + (tenancy.since().isPresent() ? ".since" : "")
                 + (tenancy.until().isPresent() ? ".until" : "");

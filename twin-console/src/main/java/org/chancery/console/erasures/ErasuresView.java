@@ -39,8 +39,8 @@ import org.chancery.twin.Twin;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * Where data officers request erasures and decide on those of others. The address holds the case whose persons are
- * shown, the device whose households are, or the erasure that is looked at.
+ * Lets data officers request erasures and decide on others' requests. The URL selects a case's data subjects, a
+ * device's households or one erasure.
  */
 @Route("erasures")
 @RolesAllowed("DATA_OFFICER")

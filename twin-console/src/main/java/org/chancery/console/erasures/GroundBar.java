@@ -11,12 +11,12 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Erasures.Ground;
 
-/** Where an officer chooses the ground and requests an erasure, which is shown then. */
+/** Lets an officer choose a reason and request an erasure, then opens the request. */
 class GroundBar extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** @param request makes it, and tells its id */
+    /** @param request creates the request and returns its id */
     GroundBar(List<Ground> grounds, String label, Refusals refusals, Function<Ground, String> request) {
         Map<String, String> options = new LinkedHashMap<>();
         grounds.forEach(ground -> options.put(ground.name(), getTranslation("erasure.ground." + ground)));

@@ -23,7 +23,7 @@ import org.chancery.engine.Households;
 import org.chancery.engine.Households.Tenancy;
 import org.chancery.twin.Twin;
 
-/** The households that a device has had; the erasure of each can be requested. No reading is shown. */
+/** Lists a device's households and offers to request the erasure of each. Readings are never shown. */
 class HouseholdsPanel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -49,7 +49,7 @@ class HouseholdsPanel extends Section {
         if (households.tenancies(SignedIn.actor(), device).isEmpty()) {
             add(new Paragraph(getTranslation("households.unknown")));
         } else if (twin.publicName(device, getTranslation("devices.language")).isPresent()) {
-            add(new Paragraph(getTranslation("households.no-dwelling"))); // a certificate would promise what is not so
+            add(new Paragraph(getTranslation("households.no-dwelling"))); // an erasure certificate for a public device would be misleading
         } else {
             request.getElement().setAttribute("tabindex", "-1");
             add(
@@ -59,7 +59,7 @@ class HouseholdsPanel extends Section {
         }
     }
 
-    /** What a case has read is under a key of that case. */
+    /** Lists the cases that read the device. Their copies are encrypted with those cases' keys. */
     private void copies(List<Access> accesses, OfficeTime time) {
         if (accesses.isEmpty()) {
             return;

@@ -15,7 +15,7 @@ import org.chancery.engine.Erasures.Erasure;
 import org.chancery.engine.Erasures.Ground;
 import org.chancery.engine.Erasures.State;
 
-/** An applicant's part of their case page: ask to be erased, and see what became of it. */
+/** The section of the case page in which applicants request their erasure and see its status. */
 public class OwnErasure extends Section {
 
     private static final long serialVersionUID = 1;

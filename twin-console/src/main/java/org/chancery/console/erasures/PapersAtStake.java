@@ -7,7 +7,7 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.List;
 import org.chancery.engine.Erasures.Paper;
 
-/** Which documents and comments an erasure would take, before anybody requests or confirms it. */
+/** Previews the documents and comments that an erasure would remove, before it is requested or confirmed. */
 class PapersAtStake extends Div {
 
     private static final long serialVersionUID = 1;

@@ -19,7 +19,7 @@ import org.chancery.engine.Erasures.Ground;
 import org.chancery.engine.Erasures.Hold;
 import org.chancery.engine.Erasures.Person;
 
-/** Whom a case holds personal fields of; the erasure of each can be requested, once what holds it has been read. */
+/** Lists a case's data subjects and offers to request the erasure of each, after showing any holds. */
 class PersonsPanel extends Section {
 
     private static final long serialVersionUID = 1;

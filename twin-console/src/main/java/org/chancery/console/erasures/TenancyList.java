@@ -21,7 +21,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Households;
 import org.chancery.engine.Households.Tenancy;
 
-/** The households that one device has had, and the entry of a new one by those who may. */
+/** Lists a device's households and lets authorised users record a new one. */
 public class TenancyList extends Div {
 
     private static final long serialVersionUID = 1;
@@ -37,7 +37,7 @@ public class TenancyList extends Div {
     private final NativeButton moveIn = new NativeButton(getTranslation("households.move"), click -> ask());
     private transient List<Tenancy> shown = List.of();
 
-    /** @param more what a further column offers for each */
+    /** @param more creates each row's cell in an additional column */
     public TenancyList(
             Households households,
             Actor actor,
@@ -90,7 +90,7 @@ public class TenancyList extends Div {
         return rows;
     }
 
-    /** @param open whether there is no such moment; one that a restore has lost is only not known */
+    /** @param open whether the period is unbounded at this end; a time lost in a restore is merely unknown */
     private Span moment(Optional<Instant> at, boolean open, String key) {
         return new Span(at.map(known -> time.minute(known, getLocale())).orElse(open ? getTranslation(key) : "–"));
     }

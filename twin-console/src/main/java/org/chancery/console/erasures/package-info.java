@@ -1,2 +1,2 @@
-/** Screens on which persons and households are erased: the data officers' own, and the applicant's part of a case page. */
+/** Views for erasing persons and households: the data officers' view and the applicant's section of the case page. */
 package org.chancery.console.erasures;

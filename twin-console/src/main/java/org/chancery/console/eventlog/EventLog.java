@@ -7,11 +7,11 @@ import org.chancery.engine.CaseHistory;
 import org.chancery.engine.CaseHistory.Step;
 
 /**
- * The cases of one version of a service, to be written once.
+ * An export of the cases of one service version. It can be written once.
  *
- * @param sha256 of its BPMN file
- * @param texts the service's texts, in the language in which activities are to be named
- * @param cases tells each to whom it is given
+ * @param sha256 the hash of the version's BPMN file
+ * @param texts the service's texts, in the language for activity names
+ * @param cases passes each case to the given consumer
  */
 public record EventLog(
         String service, String sha256, Map<String, String> texts, Consumer<Consumer<CaseHistory>> cases) {
@@ -31,11 +31,11 @@ public record EventLog(
     }
 
     /**
-     * In UTF-8, with one case in memory at a time. After a failure what was written is not well-formed, so that no tool
-     * takes a part for the whole.
+     * Writes UTF-8, holding one case in memory at a time. After a failure the output is malformed, so that no tool
+     * mistakes it for a complete log.
      *
      * @param out is left open
-     * @throws java.io.UncheckedIOException or Jackson's like, if it cannot be written to
+     * @throws java.io.UncheckedIOException or Jackson's equivalent, if writing fails
      */
     public void write(Format format, OutputStream out) {
         if (format == Format.XES) {

@@ -8,8 +8,8 @@ import org.chancery.engine.CaseHistory.Event;
 import org.chancery.engine.CaseHistory.Kind;
 
 /**
- * Names the events of one case, in their order, as XES's standard lifecycle model does. A task starts when it is first
- * claimed, since tools count waiting up to {@code start} and working from there.
+ * Maps a case's events, in order, to the standard XES lifecycle model. A task starts when it is first claimed, since
+ * tools count waiting time up to {@code start} and working time from then.
  */
 final class Lifecycle {
 

@@ -14,8 +14,8 @@ import org.chancery.engine.CaseHistory.Ruling;
 import org.chancery.engine.CaseHistory.Visit;
 
 /**
- * Cases as the objects and events of OCEL 2.0, in records that have the members of its JSON format. The formats want
- * types, objects and events apart, and cases bring them mixed: so they wait on the disk until all are read.
+ * Converts cases to OCEL 2.0 objects and events, as records that mirror its JSON format. The formats list types,
+ * objects and events separately, so they are spooled to disk until all cases are read.
  */
 final class Ocel implements AutoCloseable {
 
@@ -23,22 +23,22 @@ final class Ocel implements AutoCloseable {
 
     record Type(String name, List<Declared> attributes) {}
 
-    /** @param qualifier the type of the object, with which its id begins too */
+    /** @param qualifier the object's type, which is also the prefix of its id */
     record Relationship(String objectId, String qualifier) {}
 
-    /** The published JSON schema admits only text as a value, whatever type is declared. */
+    /** The published JSON schema allows only string values, regardless of the declared type. */
     record Value(String name, String value) {}
 
     record TimedValue(String name, String time, String value) {}
 
     record Item(String id, String type, List<TimedValue> attributes, List<Relationship> relationships) {}
 
-    /** @param id the shard, the index of the ledger's entry, the case and a number, with colons between */
+    /** @param id the shard, ledger index, case and a sequence number, separated by colons */
     record Event(String id, String type, String time, List<Value> attributes, List<Relationship> relationships) {}
 
     /**
-     * What the others are, their ids say. The XML schema lets one type alone declare an attribute, and Java's validator
-     * finds only those of the last.
+     * Only cases have attributes; other objects are described by their ids. The XML schema lets only one type declare a
+     * given attribute, and Java's validator finds only those of the last type.
      */
     static final List<Type> OBJECT_TYPES = List.of(
             type("task"),
@@ -59,7 +59,7 @@ final class Ocel implements AutoCloseable {
     private final EventLog log;
     private final SortedSet<String> activities = new TreeSet<>();
 
-    /** Of the objects that cases share; there are as many as the models have. */
+    /** Ids of the objects shared between cases; bounded by the size of the models. */
     private final Set<String> shared = new HashSet<>();
 
     Ocel(EventLog log) {
@@ -114,7 +114,7 @@ final class Ocel implements AutoCloseable {
         return all;
     }
 
-    /** OCEL knows no lifecycle: what is no completion is an activity of its own. */
+    /** OCEL has no lifecycle, so each transition other than completion becomes a separate activity. */
     private void event(String id, CaseHistory.Event event, Visit visit, String transition, List<Relationship> with) {
         String activity = Xml.sayable(log.name(visit.step()))
                 + (transition.equals(Lifecycle.COMPLETE) ? "" : " (" + transition + ")");
@@ -139,7 +139,7 @@ final class Ocel implements AutoCloseable {
         return new Relationship(id, id.substring(0, id.indexOf(':')));
     }
 
-    /** The standard dates what never changes to the epoch. */
+    /** The standard timestamps constant values with the epoch. */
     private static TimedValue fixed(String name, String value) {
         return new TimedValue(name, Instant.EPOCH.toString(), value);
     }

@@ -5,7 +5,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** OCEL 2.0 §8. */
+/** Writes the JSON format of OCEL 2.0 §8. */
 final class OcelJson {
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -14,7 +14,7 @@ final class OcelJson {
 
     private OcelJson() {}
 
-    /** The generator is never closed: that would end the arrays of a log that failed. */
+    /** Never closes the generator, since that would terminate the arrays of an incomplete log. */
     static void write(Ocel ocel, OutputStream out) {
         JsonGenerator json = JSON.createGenerator(out);
         json.writeStartObject();

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * OCEL 2.0 §7, as its schema has it. That calls a relationship {@code object}, unlike the standard's example, and refuses
- * an attribute that several event types declare: so events have none here, and their ledger index stands in their ids.
+ * Writes the XML format of OCEL 2.0 §7, following its schema. Unlike the standard's example, the schema calls a
+ * relationship {@code object}. It also rejects attributes declared by several event types, so events have none here,
+ * and their ledger index is part of their id.
  */
 record OcelXml(Xml xml) {
 

@@ -14,7 +14,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A list too long for memory, compressed in a temporary file: first added to, then read once. */
+/** A list too large for memory, compressed in a temporary file. Add all items first, then read them once. */
 final class Spool<T> implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();

@@ -7,7 +7,7 @@ import org.chancery.engine.CaseHistory;
 import org.chancery.engine.CaseHistory.Event;
 import org.chancery.engine.CaseHistory.Visit;
 
-/** IEEE 1849-2016: a trace for each case. It has no namespace, as the standard's schema has none. */
+/** Writes XES (IEEE 1849-2016) with one trace per case. Like the standard's schema, it uses no namespace. */
 record Xes(EventLog log, Xml xml) {
 
     private static final String NAME = "concept:name";

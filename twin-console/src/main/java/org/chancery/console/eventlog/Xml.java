@@ -11,10 +11,10 @@ import javax.xml.stream.XMLOutputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
-/** Writes XML as it comes, an element to a line. Attributes are given as name, value, name, value. */
+/** Streams XML with one element per line. Attributes are passed as alternating names and values. */
 final class Xml {
 
-    /** What XML 1.0 §2.2 has no way to say, and a model's texts may hold all the same. */
+    /** Characters that XML 1.0 §2.2 does not allow, but that a model's texts may contain. */
     private static final Pattern UNSAYABLE =
             Pattern.compile("[^\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
 

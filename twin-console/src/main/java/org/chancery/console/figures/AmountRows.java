@@ -3,7 +3,7 @@ package org.chancery.console.figures;
 import java.util.List;
 import org.chancery.console.shell.Rows;
 
-/** A name and its figures in each row. On a narrow desk it scrolls sideways, by the keyboard too. */
+/** A table with a name and its numbers in each row. On narrow screens it scrolls horizontally, also by keyboard. */
 class AmountRows extends Rows {
 
     private static final long serialVersionUID = 1;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Counts, shares and durations in a language. */
+/** Formats counts, percentages and durations for a locale. */
 public record Amounts(Locale locale) {
 
     static final String NONE = "–";
@@ -15,7 +15,7 @@ public record Amounts(Locale locale) {
         return NumberFormat.getIntegerInstance(locale).format(count);
     }
 
-    /** Rounded down to a tenth: it is not 100% while one is missing. */
+    /** Rounds down to a tenth of a percent, so that only a complete count shows as 100%. */
     String share(long part, long whole) {
         return whole == 0 ? NONE : NumberFormat.getInstance(locale).format(part * 1000 / whole / 10.0) + "%";
     }
@@ -24,7 +24,7 @@ public record Amounts(Locale locale) {
         return time.map(this::time).orElse(NONE);
     }
 
-    /** In its two largest units, rounded up: what is above a target never reads like the target. */
+    /** Formats the two largest units, rounding up so that a value above a target never looks equal to it. */
     public String time(Duration time) {
         long millis = time.toMillis();
         if (millis < 1000) {

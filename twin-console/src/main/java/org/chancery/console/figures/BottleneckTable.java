@@ -11,7 +11,7 @@ import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.Insights.Analysis;
 import org.chancery.engine.Insights.Bottleneck;
 
-/** Where the cases' time goes, the step that holds them up longest first. */
+/** Shows where cases spend their time, starting with the step that delays them most. */
 class BottleneckTable extends Div {
 
     private static final long serialVersionUID = 1;

@@ -15,8 +15,8 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.EngineException;
 
 /**
- * The part of a screen that shows figures. A year of them takes seconds to count, so that happens beside the page,
- * which says so meanwhile and can be left. One count at a time: of what is asked for meanwhile only the last is counted.
+ * Loads and shows statistics. A year of data takes seconds, so queries run in the background with a progress indicator,
+ * and the user may leave. One query runs at a time; of those requested meanwhile, only the last is run.
  */
 class Counting extends Div {
 
@@ -24,10 +24,10 @@ class Counting extends Div {
 
     private static final long BETWEEN_REPORTS = Duration.ofMillis(500).toNanos();
 
-    /** Is told how far a count has come. */
+    /** Receives a query's progress. */
     interface Progress {
 
-        /** @return whether anybody still waits for it */
+        /** @return whether the result is still needed */
         boolean goesOn(long done, long all);
     }
 
@@ -47,14 +47,14 @@ class Counting extends Div {
     }
 
     /**
-     * @param count runs on a thread that knows neither page nor person
-     * @param counted what to say once it is done
+     * @param count runs on a thread with no UI or security context
+     * @param counted the status message to show when it finishes
      */
     <T> void show(Supplier<T> count, Function<T, Component> view, String counted) {
         follow(progress -> count.get(), view, counted);
     }
 
-    /** The same for a count that tells how far it is, and stops when something else is asked for. */
+    /** Runs a query that reports its progress and stops when it is superseded. */
     <T> void follow(Function<Progress, T> count, Function<T, Component> view, String counted) {
         UI page = UI.getCurrent();
         HtmlComponent progress = new HtmlComponent("progress");
@@ -109,7 +109,7 @@ class Counting extends Div {
                     }
                 });
             } catch (UIDetachedException gone) {
-                return; // nobody waits for it any more
+                return; // the page was closed
             }
         });
     }

@@ -6,18 +6,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A table as RFC 4180 writes it, in UTF-8 with the mark by which spreadsheets know that. */
+/** Builds RFC 4180 CSV in UTF-8, with a byte order mark for spreadsheets. */
 public final class Csv {
 
-    /** What a spreadsheet would run, also behind blanks and in the wide signs of Chinese keyboards. */
+    /** Matches the start of a spreadsheet formula, including after whitespace and in full-width characters. */
     private static final Pattern FORMULA = Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\p{C}]*[=+\\-@＝＋－＠]");
 
-    /** Where lists are separated by semicolons, a spreadsheet begins a cell behind each, within our quotes too. */
+    /** In locales that separate by semicolon, spreadsheets start a new cell after each one, even inside quotes. */
     private static final Pattern FORMULA_WITHIN = Pattern.compile("(?<=[;\\t\\r\\n])(?=[\\p{Z}\"]*[=+\\-@＝＋－＠])");
 
     private final StringBuilder text = new StringBuilder("\uFEFF");
 
-    /** @param cells numbers as they are, an empty {@link Optional} as nothing, all else as text */
+    /** @param cells numbers are written as is, an empty {@link Optional} as an empty cell, and anything else as text */
     public Csv row(Object... cells) {
         text.append(Stream.of(cells).map(Csv::cell).collect(Collectors.joining(",", "", "\r\n")));
         return this;

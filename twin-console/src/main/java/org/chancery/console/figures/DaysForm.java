@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.chancery.console.shell.Field;
 import org.chancery.console.shell.OfficeTime;
 
-/** A period of one's own, from a first to a last day. */
+/** A form for choosing a custom period by its first and last day. */
 class DaysForm extends Div {
 
     private static final long serialVersionUID = 1;

@@ -24,11 +24,11 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The cases of {@link InsightView} as an event log, written while it is fetched. */
+/** Streams the cases of {@link InsightView} as an event log. */
 @RestController
 record EventLogDownload(Engine engine, ModelTexts texts, OfficeTime time, Clock clock) {
 
-    /** @param language of the activities' names */
+    /** @param language the language of activity names */
     @GetMapping("/exports/events.{extension:xes|jsonocel|xmlocel}")
     void events(
             @PathVariable String extension,
@@ -42,7 +42,7 @@ record EventLogDownload(Engine engine, ModelTexts texts, OfficeTime time, Clock 
         Insights insights = engine.workbench().insights();
         Range range = Range.of(window, clock.instant(), time.zone());
         Selection selection = new Selection(service, model, range.period());
-        // refuses whoever is not admitted while there is still a status to say so
+        // checks permission while an error status can still be sent
         response.setHeader("Chancery-Cases", String.valueOf(insights.count(actor, selection)));
         Locale locale = Locale.forLanguageTag(language);
         Version version = new Processes(engine.models(), texts, locale)

@@ -29,8 +29,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Figures as files. Their columns have the same names in every language, so that what is built on them keeps working;
- * durations are seconds, and times the office's, with its offset.
+ * Exports statistics as CSV. Column names are not localised, so that downstream tools can rely on them. Durations are
+ * in seconds, and times are in the office's zone, with the offset.
  */
 @RestController
 class FiguresDownload {
@@ -50,7 +50,7 @@ class FiguresDownload {
         this.clock = clock;
     }
 
-    /** @param language of the steps' names */
+    /** @param language the language of step names */
     @GetMapping("/exports/steps.csv")
     ResponseEntity<byte[]> steps(
             @RequestParam String service,
@@ -103,7 +103,7 @@ class FiguresDownload {
         return file("open", csv);
     }
 
-    /** A row for each service and slot in which a case was closed. */
+    /** Exports one row per service and interval in which a case was closed. */
     @GetMapping("/exports/closed.csv")
     ResponseEntity<byte[]> closed(@RequestParam(defaultValue = "") String window) {
         Csv csv = headed("service from until in_time late without_limit " + PERCENTILES);

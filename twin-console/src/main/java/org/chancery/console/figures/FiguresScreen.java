@@ -26,7 +26,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Models.Version;
 import org.chancery.engine.Statistics.Period;
 
-/** A screen of figures: rows of choices, all of which the address holds, above what is counted for them. */
+/** Base class for report views: rows of filters, all stored in the URL, above the resulting statistics. */
 abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
@@ -35,7 +35,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
     final transient Amounts amounts = new Amounts(getLocale());
     final Counting counting;
 
-    /** Whether the engine tells this person of their departments alone. */
+    /** True if the engine limits this user to their own departments. */
     final boolean confined =
             Stream.of(Role.ANALYST, Role.PROCESS_OPERATOR, Role.AUDITOR).noneMatch(SignedIn.actor()::is);
 
@@ -43,7 +43,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
     private QueryParameters address = QueryParameters.empty();
     private boolean entered;
 
-    /** @param above what stands between title and choices */
+    /** @param above the component between the title and the filters */
     FiguresScreen(String titleKey, OfficeTime time, Refusals refusals, Component above) {
         super(titleKey);
         this.time = time;
@@ -56,7 +56,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         add(new H1(t(titleKey)), own, above, choices, counting);
     }
 
-    /** Offers the choices and has the figures counted. */
+    /** Adds the filters and starts loading the statistics. */
     abstract void show();
 
     @Override
@@ -65,7 +65,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         address = event.getLocation().getQueryParameters();
         choices.removeAll();
         show();
-        if (entered) { // the link that had the focus was drawn anew
+        if (entered) { // restore focus, since the focused link was redrawn
             Stream.of("service", "model", "window", "show", "against")
                     .filter(name -> !before.getParameters(name).equals(address.getParameters(name)))
                     .findFirst()
@@ -79,7 +79,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         return address.getSingleParameter(name).orElse("");
     }
 
-    /** Services and their versions; empty, and said so, if nothing is deployed. */
+    /** Adds the service and version filters. If nothing is deployed, shows a message and returns empty. */
     Optional<Version> offerVersions(Processes processes) {
         Optional<Version> nearest = processes.nearest(chosen("service"), chosen("model"));
         nearest.ifPresentOrElse(
@@ -97,7 +97,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         return chosen;
     }
 
-    /** The windows, and days of one's own. */
+    /** Adds the period filter, with the preset windows and a custom date range. */
     Range offerRanges(Instant now) {
         Range range = Range.of(chosen("window"), now, time.zone());
         Map<String, String> all = windows();
@@ -118,7 +118,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         return all;
     }
 
-    /** @param options words by value, in their order */
+    /** @param options labels by value, in display order */
     void offer(String name, Map<String, String> options, String chosen) {
         Span label = new Span(t("figures.choice." + name));
         label.setId("choice-" + name);
@@ -136,7 +136,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         choices.add(row);
     }
 
-    /** The present address with one choice changed. */
+    /** Returns the current URL parameters with one value changed. */
     private QueryParameters with(String name, String value) {
         Map<String, String> all = new HashMap<>();
         address.getParameters().keySet().forEach(other -> all.put(other, chosen(other)));
@@ -149,7 +149,7 @@ abstract class FiguresScreen extends Screen implements BeforeEnterObserver {
         return t("figures.counted", time.minute(period.from(), getLocale()), time.second(period.until(), getLocale()));
     }
 
-    /** How the address of a download names these. */
+    /** Returns the query parameters of an export for this version and range. */
     Map<String, String> query(Version version, Range range) {
         return Map.of(
                 "service", version.key(),

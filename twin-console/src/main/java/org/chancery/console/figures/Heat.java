@@ -10,7 +10,7 @@ import org.chancery.engine.Statistics.Present;
 import org.chancery.engine.Statistics.Standing;
 import org.chancery.engine.Statistics.Step;
 
-/** What a heatmap shows. */
+/** The metric that a heat map shows. */
 enum Heat {
     DURATION,
     FREQUENCY,
@@ -22,7 +22,7 @@ enum Heat {
         return Stream.of(values()).filter(heat -> heat.code().equals(code)).findFirst();
     }
 
-    /** As addresses name it. */
+    /** Returns the value used in URLs. */
     String code() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -39,7 +39,7 @@ enum Heat {
                 .toList();
     }
 
-    /** With those that were cut short: a case came by all the same. */
+    /** Includes interrupted executions, since a case still reached the step. */
     static long runs(Step step) {
         return step.completed().count() + step.interrupted();
     }

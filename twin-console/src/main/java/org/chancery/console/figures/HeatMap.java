@@ -10,12 +10,12 @@ import org.chancery.console.diagram.Diagram.Note;
 import org.chancery.engine.Statistics.Standing;
 import org.chancery.engine.Statistics.Step;
 
-/** A diagram with figures on its steps, and what their colours and signs mean. */
+/** A diagram with statistics on its steps, and a legend. */
 class HeatMap extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** @param texts of the model */
+    /** @param texts the model's texts */
     HeatMap(String xml, Map<String, String> texts, Heat heat, List<Step> steps) {
         addClassName("heat-map");
         Div legend = new Div();
@@ -41,7 +41,7 @@ class HeatMap extends Div {
         };
     }
 
-    /** A duration with the sign of its standing, which is also said to those who hear it. */
+    /** Shows a duration with its status icon and an accessible label. */
     static Span judged(Standing standing, String duration) {
         if (standing == Standing.UNJUDGED) {
             return new Span(duration);
@@ -53,7 +53,7 @@ class HeatMap extends Div {
         return judged;
     }
 
-    /** As it stands on the diagram. */
+    /** Renders a note as it appears on the diagram. */
     static Span drawn(Note note) {
         Span drawn = new Span(note.text());
         drawn.addClassNames("heat-note", "tone-" + note.tone());

@@ -28,7 +28,7 @@ import org.chancery.engine.Statistics;
 import org.chancery.engine.Statistics.Period;
 import org.chancery.engine.Statistics.Step;
 
-/** The steps of one version of a process on its diagram: how long against their targets, how often, and what waits. */
+/** Shows step statistics on a process version's diagram: duration against target, frequency and current load. */
 @Route("heatmap")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class HeatView extends FiguresScreen {
@@ -84,7 +84,7 @@ public class HeatView extends FiguresScreen {
                         : counted(period));
     }
 
-    /** The version to set beside this one, if one is chosen. */
+    /** Adds the comparison filter and returns the selected version, if any. */
     private Optional<Version> offerOthers(Processes processes, Version version) {
         Map<String, String> others = new LinkedHashMap<>(Map.of("", t("figures.against.none")));
         others.putAll(processes.versions(version.key()));
@@ -123,7 +123,7 @@ public class HeatView extends FiguresScreen {
             figures.add(empty(t(heat == Heat.NOW ? "figures.none-waits" : "figures.no-runs")));
         }
         String xml = engine.models().diagram(definition);
-        if (xml.contains("BPMNShape")) { // a model need not be drawn to be run
+        if (xml.contains("BPMNShape")) { // an executable model may have no diagram
             figures.add(new HeatMap(xml, texts.of(definition, getLocale()), heat, steps));
         }
         List<Step> listed = steps.stream()

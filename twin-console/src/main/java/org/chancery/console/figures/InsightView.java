@@ -26,7 +26,7 @@ import org.chancery.engine.Insights.Selection;
 import org.chancery.engine.Models.Version;
 import org.chancery.engine.Shards;
 
-/** What the ledger tells of the ended cases of one version: where their time went, and which ways they took. */
+/** Analyses a version's ended cases from the ledger: where they spent time and which paths they took. */
 @Route("insights")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class InsightView extends FiguresScreen {

@@ -9,7 +9,7 @@ import org.chancery.engine.Statistics.Closed;
 import org.chancery.engine.Statistics.Open;
 import org.chancery.engine.Statistics.Period;
 
-/** How cases keep their limits, by service and over time. An empty service stands for all. */
+/** Deadline compliance by service and over time. An empty service key means all services. */
 record Levels(List<Open> open, List<Slot> slots) {
 
     record Slot(Period period, List<Closed> byService) {
@@ -27,7 +27,7 @@ record Levels(List<Open> open, List<Slot> slots) {
                         .toList());
     }
 
-    /** Those of which a case was closed, by their keys. */
+    /** Returns the sorted keys of the services that have closed cases. */
     List<String> closedServices() {
         return slots.stream()
                 .flatMap(slot -> slot.byService().stream())

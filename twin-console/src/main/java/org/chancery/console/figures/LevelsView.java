@@ -27,7 +27,7 @@ import org.chancery.engine.Statistics.Closed;
 import org.chancery.engine.Statistics.Open;
 import org.chancery.engine.Statistics.Period;
 
-/** How cases keep their limits: those that are open now, and those closed in a period, by service and over time. */
+/** Reports deadline compliance for open cases and for those closed in a period, by service and over time. */
 @Route("figures")
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class LevelsView extends FiguresScreen {
@@ -146,7 +146,7 @@ public class LevelsView extends FiguresScreen {
         return new Div(new SlotChart(columns), new HtmlContainer("details", summary, rows));
     }
 
-    /** The clock's lists are a supervisor's, of all services: for others they would not hold what was counted. */
+    /** The deadline lists cover a supervisor's cases in all services, so they match the counts only in that scope. */
     private Optional<String> list(String watch, String service) {
         return Optional.of("deadlines?list=" + watch).filter(address -> confined && service.isEmpty());
     }
@@ -166,7 +166,7 @@ public class LevelsView extends FiguresScreen {
         rows.row(Stream.concat(Stream.of(name), cells).map(Span::new).toArray(Component[]::new));
     }
 
-    /** @param columns the ends of their keys, with blanks between */
+    /** @param columns space-separated message key suffixes */
     private Rows table(String caption, String columns) {
         return new AmountRows(
                 caption,

@@ -11,7 +11,7 @@ import org.chancery.console.shell.ModelTexts;
 import org.chancery.engine.Models;
 import org.chancery.engine.Models.Version;
 
-/** The deployed processes and their versions, as figures are chosen by them. */
+/** The deployed processes and their versions, for use in report filters. */
 final class Processes {
 
     private final List<Version> newestFirst;
@@ -26,7 +26,7 @@ final class Processes {
         this.locale = locale;
     }
 
-    /** By key. */
+    /** Returns the titles by process key. */
     Map<String, String> titles() {
         Map<String, String> titles = new LinkedHashMap<>();
         newestFirst.forEach(version -> titles.computeIfAbsent(
@@ -34,7 +34,7 @@ final class Processes {
         return titles;
     }
 
-    /** The numbers of the versions that share each file, by its hash, newest first. */
+    /** Maps each file hash to the numbers of the versions that share it, newest first. */
     Map<String, String> versions(String key) {
         return newestFirst.stream()
                 .filter(version -> version.key().equals(key))
@@ -51,7 +51,7 @@ final class Processes {
                 .findFirst();
     }
 
-    /** The one asked for, else the newest of that process, else that of the first; empty if nothing is deployed. */
+    /** Falls back to the process's latest version, then to the first process. Empty if nothing is deployed. */
     Optional<Version> nearest(String key, String sha256) {
         return exactly(key, sha256)
                 .or(() -> newestFirst.stream()

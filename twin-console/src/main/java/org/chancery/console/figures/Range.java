@@ -7,16 +7,16 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.chancery.engine.Statistics.Period;
 
-/** A period as an address holds it: a {@link Window}, or a first and a last day as {@code 2026-11-01..2026-11-23}. */
+/** A period as encoded in a URL: a {@link Window}, or a date range such as {@code 2026-11-01..2026-11-23}. */
 record Range(String code, Period period) {
 
-    /** The month, if the code is neither. */
+    /** Defaults to the 30-day window if the code is invalid. */
     static Range of(String code, Instant now, ZoneId zone) {
         Window window = Window.of(code);
         return days(code, zone).orElseGet(() -> new Range(window.code, window.period(now, zone)));
     }
 
-    /** Empty unless it names two days of the office, the first not after the last. */
+    /** Parses two dates in the office's zone. Returns empty if they are invalid or in the wrong order. */
     static Optional<Range> days(String code, ZoneId zone) {
         if (!code.matches("[12]\\d{3}-\\d\\d-\\d\\d\\.\\.[12]\\d{3}-\\d\\d-\\d\\d")) {
             return Optional.empty();

@@ -2,7 +2,7 @@ package org.chancery.console.figures;
 
 import com.vaadin.flow.component.html.Span;
 
-/** A percentage with a bar of that length. */
+/** Shows a percentage with a proportional bar. */
 class Share extends Span {
 
     private static final long serialVersionUID = 1;

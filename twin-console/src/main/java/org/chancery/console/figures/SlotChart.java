@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Span;
 import java.util.List;
 import org.chancery.engine.Statistics.Closed;
 
-/** Closed cases over time as columns, the late ones hatched on top. A table beside it says the same in words. */
+/** A column chart of closed cases over time, with late ones hatched on top. An adjacent table has the same data. */
 class SlotChart extends Div {
 
     private static final long serialVersionUID = 1;
@@ -27,7 +27,7 @@ class SlotChart extends Div {
         scale.add(new Span(amounts.count(top)), new Span(amounts.count(top / 2)), new Span("0"));
         Div axis = part("slot-axis");
         axis.add(new Span(columns.getFirst().name()), new Span(columns.getLast().name()));
-        if (columns.size() % 2 == 1) { // else no column stands in the middle
+        if (columns.size() % 2 == 1) { // an even count has no middle column
             axis.addComponentAtIndex(1, new Span(columns.get(columns.size() / 2).name()));
         }
         Div legend = part("legend");
@@ -37,7 +37,7 @@ class SlotChart extends Div {
         add(scale, plot, axis, legend);
     }
 
-    /** To an even first digit, so that the line in the middle is a round number too. */
+    /** Rounds up to an even leading digit, so that the middle gridline is also a round number. */
     private static long roundedUp(long most) {
         long step = 2;
         while (most > 5 * step) {

@@ -11,7 +11,7 @@ import org.chancery.console.shell.Rows;
 import org.chancery.engine.Statistics.Standing;
 import org.chancery.engine.Statistics.Step;
 
-/** All that a heatmap shows, in words: what needs looking at first, and what equals in that in the model's order. */
+/** Shows a heat map's data as a table, most critical steps first and ties in model order. */
 class StepTable extends Div {
 
     private static final long serialVersionUID = 1;

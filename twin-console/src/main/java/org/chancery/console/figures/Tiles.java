@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.component.html.UnorderedList;
 import java.util.Optional;
 
-/** Key figures side by side, each under its name and sign. */
+/** A row of key metrics, each with a name and an icon. */
 public class Tiles extends UnorderedList {
 
     private static final long serialVersionUID = 1;
@@ -20,8 +20,8 @@ public class Tiles extends UnorderedList {
     }
 
     /**
-     * @param tone a tone of figures.css
-     * @param list address of the list of what is counted
+     * @param tone a tone from figures.css
+     * @param list the URL of the list of counted items
      */
     public Tiles tile(String tone, String icon, String name, String amount, Optional<String> list) {
         Span words = new Span(name);

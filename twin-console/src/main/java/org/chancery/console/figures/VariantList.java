@@ -21,7 +21,7 @@ import org.chancery.engine.Insights.Analysis;
 import org.chancery.engine.Insights.Passage;
 import org.chancery.engine.Insights.Variant;
 
-/** The ways that cases took, each by what sets it apart from the most frequent, and the chosen one on the diagram. */
+/** Lists the paths that cases took, by their difference from the most frequent, and draws the selected one. */
 class VariantList extends Div {
 
     private static final long serialVersionUID = 1;
@@ -39,7 +39,7 @@ class VariantList extends Div {
     private final Diagram diagram = new Diagram();
     private final OrderedList path = new OrderedList();
 
-    /** @param analysis of at least one case */
+    /** @param analysis must contain at least one case */
     VariantList(Analysis analysis, String xml, Map<String, String> texts, Function<Step, String> names) {
         this.analysis = analysis;
         this.xml = xml;
@@ -96,7 +96,7 @@ class VariantList extends Div {
         return with.isEmpty() && without.isEmpty() ? getTranslation("insight.same") : (with + " " + without).strip();
     }
 
-    /** The first few, what people do before the rest. */
+    /** Lists the first few steps, user tasks first. */
     private String some(String key, Stream<Passage> passages) {
         List<String> all = passages.sorted(
                         Comparator.comparing(one -> one.step().kind()))

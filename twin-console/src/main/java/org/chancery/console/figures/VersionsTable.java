@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 import org.chancery.console.shell.Rows;
 import org.chancery.engine.Statistics.Step;
 
-/** The durations of two versions side by side, each against its own targets. Steps are matched by their ids. */
+/** Compares the step durations of two versions, each against its own targets. Steps are matched by id. */
 class VersionsTable extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** @param version as people call it */
+    /** @param version the display name */
     record Side(String version, List<Step> steps, Function<Step, String> names) {
 
         Optional<Step> step(String element) {

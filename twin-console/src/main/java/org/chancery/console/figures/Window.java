@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.chancery.engine.Statistics.Period;
 
-/** How far figures look back: so many whole minutes, hours, days, weeks or months of the office, and the one begun. */
+/**
+ * A look-back period: a number of full minutes, hours, days, weeks or months in the office's zone, plus the current
+ * one.
+ */
 enum Window {
     MINUTES("5m", 5, ChronoUnit.MINUTES, 1),
     HOUR("1h", 12, ChronoUnit.MINUTES, 5),
@@ -23,7 +26,7 @@ enum Window {
     QUARTER("13w", 13, ChronoUnit.WEEKS, 1),
     YEAR("1y", 12, ChronoUnit.MONTHS, 1);
 
-    /** As addresses name it. */
+    /** The value used in URLs. */
     final String code;
 
     private final int whole;
@@ -37,7 +40,7 @@ enum Window {
         this.width = width;
     }
 
-    /** The month, if the code is none. */
+    /** Defaults to the 30-day window if the code is unknown. */
     static Window of(String code) {
         return Stream.of(values())
                 .filter(window -> window.code.equals(code))
@@ -45,7 +48,7 @@ enum Window {
                 .orElse(MONTH);
     }
 
-    /** Oldest first, each beginning where the last one ends; the last has the present moment in it. */
+    /** Returns contiguous slots, oldest first. The last contains the current time. */
     List<Period> slots(Instant now, ZoneId zone) {
         ZonedDateTime begun = begun(now.atZone(zone));
         List<Period> slots = new ArrayList<>();
@@ -72,7 +75,7 @@ enum Window {
         };
     }
 
-    /** A slot by its beginning, as short as an axis needs it. */
+    /** Returns a short axis label for the start of a slot. */
     String name(Period slot, ZoneId zone, Locale locale) {
         boolean english = locale.getLanguage().equals("en");
         String pattern = switch (unit) {

@@ -1,2 +1,2 @@
-/** Figures: how cases keep their limits, and how steps keep their targets. */
+/** Reports on case deadlines and step targets. */
 package org.chancery.console.figures;

@@ -15,11 +15,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A form-js form as the page shows it. It checks what a browser can; the engine checks everything again. */
+/** Renders a form-js form. The browser validates what it can, and the engine validates everything again. */
 @Tag("chancery-form")
 @NpmPackage(value = "@bpmn-io/form-js-viewer", version = "1.23.0")
 @JsModule("./form/chancery-form.js")
-@JsModule("./form/typed-input.js") // named, so that a build notices when it changes
+@JsModule("./form/typed-input.js") // listed so that the build detects changes to it
 public class CaseForm extends Component {
 
     private static final long serialVersionUID = 1;
@@ -48,20 +48,20 @@ public class CaseForm extends Component {
         addAttachListener(attached -> BundledScripts.FORM.load(attached.getUI()));
     }
 
-    /** One thing that is wrong: the field's key, its label, and the text to show. */
+    /** A validation error: the field's key, its label and the message. */
     public record Problem(String field, String label, String text) {}
 
     /**
-     * What was entered, and what the browser found wrong with it.
+     * The submitted values and the browser's validation errors.
      *
-     * @param attempt the same for all sendings of what was typed once, also from a page that was loaded anew between
+     * @param attempt the same for every submission of the same input, even across page reloads
      */
     public record Submission(Map<String, Object> values, List<Problem> problems, String attempt) {}
 
     /**
-     * @param schema form-js schema
-     * @param values values to begin with, by field key
-     * @param texts texts of the model: {@code field.<key>}, {@code option.<key>.<value>}
+     * @param schema the form-js schema
+     * @param values initial values by field key
+     * @param texts the model's texts: {@code field.<key>}, {@code option.<key>.<value>}
      */
     public void show(String schema, Map<String, Object> values, Map<String, String> texts, boolean readOnly) {
         ObjectNode what = JSON.createObjectNode();
@@ -76,7 +76,7 @@ public class CaseForm extends Component {
                 .runWhenAttached(page -> page.beforeClientResponse(this, last -> send(page, schema, what, readOnly)));
     }
 
-    /** Last before the answer: only then is the page's address surely the one that this form belongs to. */
+    /** Runs just before the response, when the page's URL is certain to be this form's. */
     private void send(UI page, String schema, ObjectNode what, boolean readOnly) {
         if (!readOnly) {
             place = TypedInput.place(page, schema);
@@ -85,12 +85,12 @@ public class CaseForm extends Component {
         getElement().callJsFunction("show", what.toString());
     }
 
-    /** What was typed was accepted: it does not come back. */
+    /** Clears the input stored in the browser after a successful submission. */
     void accepted(UI page) {
         TypedInput.forget(page, place);
     }
 
-    /** Asks the browser for what was entered; the answer comes to the listener of {@link #onSubmit}. */
+    /** Requests the values from the browser; they are delivered to the {@link #onSubmit} listener. */
     public void submit() {
         getElement().callJsFunction("submit");
     }
@@ -115,7 +115,7 @@ public class CaseForm extends Component {
         getElement().callJsFunction("focusField", key);
     }
 
-    /** Label of a field by its key, for summaries of what the server found. */
+    /** Returns a field's label by key, for summaries of server-side errors. */
     static String label(String schema, String key, Map<String, String> texts) {
         return FormTexts.label(JSON.readTree(schema), key, texts);
     }
@@ -130,7 +130,7 @@ public class CaseForm extends Component {
         return new Submission(EmptiedLists.with(schema, values), problems, attempt);
     }
 
-    /** RFC 6901 §3. */
+    /** Escapes a JSON Pointer token (RFC 6901 §3). */
     private static String escape(String key) {
         return key.replace("~", "~0").replace("/", "~1");
     }

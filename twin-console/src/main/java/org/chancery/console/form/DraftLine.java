@@ -21,8 +21,8 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Keeps a task's form as its holder's draft, and says whether that is saved. It stands in a {@link FormPanel}, after the
- * form; {@code papers.js} decides when to save, since each time is a record of the ledger.
+ * Saves a task form as the assignee's draft and shows the save status. It is placed in a {@link FormPanel}, after the
+ * form. {@code papers.js} decides when to save, since each save writes a ledger record.
  */
 @Tag("chancery-draft")
 public class DraftLine extends Component implements HasComponents {
@@ -31,7 +31,7 @@ public class DraftLine extends Component implements HasComponents {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /** What a form holds for a field that nobody has touched. */
+    /** The JSON values of an untouched field. */
     private static final Set<String> BLANK = Set.of("null", "\"\"", "[]", "false");
 
     private final transient Papers papers;
@@ -65,7 +65,7 @@ public class DraftLine extends Component implements HasComponents {
                 .addEventData("event.detail");
     }
 
-    /** What the form begins with: the case's values, and the draft over them. */
+    /** Returns the case's values, overridden by the draft. */
     public Map<String, Object> values() {
         Map<String, Object> values = new HashMap<>(detail.values());
         found.ifPresent(draft -> values.putAll(draft.values()));
@@ -86,7 +86,7 @@ public class DraftLine extends Component implements HasComponents {
         }
     }
 
-    /** What differs from the case's values: those may have changed when the draft comes back. */
+    /** Returns only the values that differ from the case's, since those may change before the draft is restored. */
     private Map<String, Object> changed(Map<String, Object> entered) {
         Map<String, Object> given = FormTexts.parsedLists(detail.values());
         Map<String, Object> changed = new HashMap<>(entered);

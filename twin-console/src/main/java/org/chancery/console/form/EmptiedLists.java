@@ -6,15 +6,14 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists whose last entry was removed on the screen. form-js submits fields only, and such a list has none left: it would
- * be missing, which the engine takes for unchanged. A list that a condition of the form hides counts as emptied, as all
- * that form-js hides does.
+ * Restores lists whose last entry was removed. form-js submits only fields, so an empty list would be missing, which
+ * the engine treats as unchanged. A conditionally hidden list counts as empty, like everything that form-js hides.
  */
 final class EmptiedLists {
 
     private EmptiedLists() {}
 
-    /** What was submitted, with an empty list for each list of the form that can be changed and is missing. */
+    /** Returns the submitted values, with an empty list for each missing editable list. */
     static Map<String, Object> with(JsonNode schema, Map<String, Object> submitted) {
         Map<String, Object> values = new LinkedHashMap<>(submitted);
         add(schema, values);

@@ -16,10 +16,7 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.LedgerException;
 
-/**
- * A form with its button and, above it, the summary of what is wrong: each line leads to its field. What was typed
- * stays, whatever the answer.
- */
+/** A form with a submit button and an error summary that links to the fields. Input is preserved on any outcome. */
 public class FormPanel extends Div {
 
     private static final long serialVersionUID = 1;
@@ -33,9 +30,7 @@ public class FormPanel extends Div {
     private boolean repeatable;
     private String attempt = "";
 
-    /**
-     * @param act what to do with complete values; what it throws is shown above the form
-     */
+    /** @param act handles valid values; its exceptions are shown above the form */
     public FormPanel(
             Refusals refusals,
             String schema,
@@ -59,19 +54,19 @@ public class FormPanel extends Div {
         addAttachListener(attached -> holdStill());
     }
 
-    /** A field that is left gains or loses its line of error, which moves the button: so it is left after the click. */
+    /** Delays the field's blur until after the click, since its error line could otherwise move the button. */
     private void holdStill() {
         send.getElement()
                 .executeJs("this.onmousedown = (down) => down.preventDefault(); this.onclick = () => this.focus()");
     }
 
-    /** Sending the same answers again has no second effect: said to whoever got no answer in time. */
+    /** Declares resubmission safe, so that the user is advised to submit again after a timeout. */
     public FormPanel repeatable() {
         repeatable = true;
         return this;
     }
 
-    /** Names what is being sent: the same for all sendings of what was typed once. */
+    /** Returns a key that is the same for every submission of the same input. */
     public String attempt() {
         return attempt;
     }
@@ -92,13 +87,13 @@ public class FormPanel extends Div {
         } catch (LedgerException.UnknownOutcome unknown) {
             refuse(new EngineException.UnknownOutcome(unknown.recordId(), unknown));
         } catch (LedgerException.NoQuorum unreachable) {
-            refuse(new EngineException.NoQuorum(unreachable)); // the store of personal keys, which has no gate
+            refuse(new EngineException.NoQuorum(unreachable)); // from the subject key store, which has no commit gate
         } finally {
             send.setEnabled(true);
         }
     }
 
-    /** Shows why what was sent is refused; an act that goes on beside the page calls this itself. */
+    /** Shows why a submission was rejected. Asynchronous handlers must call this themselves. */
     public void refuse(EngineException refusal) {
         if (refusal instanceof EngineException.InvalidInput invalid) {
             List<CaseForm.Problem> problems =
@@ -139,14 +134,14 @@ public class FormPanel extends Div {
         summary.getElement().setAttribute("role", "alert").setAttribute("tabindex", "-1");
         above.add(summary);
         summary.getElement().executeJs("this.focus(); this.scrollIntoView({block: 'start'})");
-        // The title says so as long as the summary stands: it is the first thing that is read aloud of a page.
+        // Prefix the title while the summary is shown: screen readers announce the title first.
         Page page = UI.getCurrent().getPage();
         String error = getTranslation("form.error-title") + " ";
         page.executeJs("document.title = $0 + document.title.replace($0, '')", error);
         summary.addDetachListener(gone -> page.executeJs("document.title = document.title.replace($0, '')", error));
     }
 
-    /** A message above the form. */
+    /** Shows a message above the form. */
     public void say(Notice notice) {
         above.removeAll();
         above.add(notice);

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Puts a model's texts into its form-js schema. */
+/** Applies a model's texts to its form-js schema. */
 public final class FormTexts {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -21,7 +21,7 @@ public final class FormTexts {
         return copy;
     }
 
-    /** Label of the field with this key; {@code list[0].field} is named after its own field. */
+    /** Returns a field's label. A key such as {@code list[0].field} uses the inner field's label. */
     static String label(JsonNode schema, String key, Map<String, String> texts) {
         String own = key.replaceAll("^.+]\\.", "");
         return Optional.ofNullable(texts.get("field." + own))
@@ -29,7 +29,7 @@ public final class FormTexts {
                 .orElse(own);
     }
 
-    /** The engine keeps lists as JSON text; form-js wants them as lists. */
+    /** Parses lists, which the engine stores as JSON text but form-js needs as arrays. */
     static Map<String, Object> parsedLists(Map<String, Object> values) {
         Map<String, Object> parsed = new LinkedHashMap<>(values);
         parsed.replaceAll((key, value) -> {
@@ -37,7 +37,7 @@ public final class FormTexts {
                 try {
                     return JSON.readTree(text);
                 } catch (JacksonException notJson) {
-                    return value; // somebody typed brackets
+                    return value; // plain text in brackets
                 }
             }
             return value;
@@ -63,7 +63,7 @@ public final class FormTexts {
             put(component, "dateLabel", texts.get("field." + key));
         }
         if (component.path("readonly").asBoolean(false)) {
-            component.remove("description"); // advice on filling in is for who fills in
+            component.remove("description"); // input hints are irrelevant in read-only fields
         } else {
             put(component, "description", texts.get("help." + key));
         }

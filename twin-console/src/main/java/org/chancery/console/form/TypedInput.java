@@ -8,12 +8,11 @@ import java.util.Base64;
 import org.chancery.console.access.SignedIn;
 
 /**
- * What somebody typed into a form and has not sent: the browser keeps it for this tab, so that it comes back when the page
- * has to be loaded anew. It is personal data, and ends with the tab. It stands under its person, the page's address and
- * the form's schema; {@code chancery-form.js} writes and reads it.
+ * Unsent form input, stored per browser tab so that it survives a page reload. It is personal data and is discarded
+ * when the tab closes. It is keyed by user, page URL and form schema; {@code chancery-form.js} reads and writes it.
  *
- * <p>It is no draft. A task has one, on the server ({@link DraftLine}); the tab then keeps only what was typed since the
- * last save.
+ * <p>This is not a draft. Tasks have a server-side draft ({@link DraftLine}), and the tab then stores only the input
+ * since the last save.
  */
 public final class TypedInput {
 
@@ -21,7 +20,7 @@ public final class TypedInput {
 
     private TypedInput() {}
 
-    /** Where the browser keeps what the person who is signed in types into a form of the page that is open. */
+    /** Returns the storage key for the current user's input in a form on the current page. */
     static String place(UI page, String schema) {
         return own() + page.getActiveViewLocation().getPathWithQueryParameters() + "#" + digest(schema);
     }
@@ -30,7 +29,7 @@ public final class TypedInput {
         page.getPage().executeJs("sessionStorage.removeItem($0)", place);
     }
 
-    /** Keeps what whoever is signed in has typed, and nothing of anybody else. */
+    /** Removes the stored input of everyone except the current user. */
     public static void forgetOthers(UI page) {
         page.getPage()
                 .executeJs(
@@ -40,7 +39,7 @@ public final class TypedInput {
                         own());
     }
 
-    /** A stranger's is nobody's. */
+    /** Anonymous users get a prefix that matches no account. */
     private static String own() {
         return ALL + SignedIn.find().map(person -> person.account().personId()).orElse("-") + "/";
     }

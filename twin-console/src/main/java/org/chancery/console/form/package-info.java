@@ -1,2 +1,2 @@
-/** Forms of services and tasks: form-js in the user's language, with a summary of what is wrong on top. */
+/** Service and task forms: localised form-js with an error summary. */
 package org.chancery.console.form;

@@ -33,13 +33,15 @@ import org.chancery.engine.Inboxes;
 import org.chancery.engine.Inboxes.Choices;
 import org.chancery.engine.Tasks;
 
-/** One act on the selected tasks: the dry run with the exact request, its progress, what came of it, and the way back. */
+/**
+ * Applies one action to the selected tasks: shows the exact request and its dry run, the progress, the result and undo.
+ */
 @Tag("dialog")
 class BulkDialog extends HtmlContainer {
 
     private static final long serialVersionUID = 1;
 
-    /** Of the tasks that were refused for one reason, so many are named at once. */
+    /** Maximum number of rejected tasks listed per reason. */
     private static final int NAMED = 200;
 
     private static final long TELL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -55,10 +57,10 @@ class BulkDialog extends HtmlContainer {
     private final AtomicBoolean stopped = new AtomicBoolean();
     private boolean acted;
 
-    /** The one whose dry run is wanted; null if none is. */
+    /** The operation whose dry run result is awaited, or null. */
     private transient volatile Bulk rehearsed;
 
-    /** @param closed is told whether anything was begun */
+    /** @param closed receives whether the action was started */
     BulkDialog(Inboxes inboxes, InboxWords words, Refusals refusals, Consumer<Boolean> closed) {
         this.inboxes = inboxes;
         this.words = words;
@@ -77,7 +79,7 @@ class BulkDialog extends HtmlContainer {
         });
     }
 
-    /** @param colleagues person ids of those to whom tasks may be handed */
+    /** @param colleagues ids of the persons to whom tasks may be reassigned */
     void begin(Act act, InboxAddress address, Choices choices, List<String> colleagues) {
         title.setText(words.t("inbox.bulk.title." + act));
         Consumer<String> dryRun = to -> {
@@ -131,7 +133,7 @@ class BulkDialog extends HtmlContainer {
     }
 
     private void offer(Bulk bulk, Paragraph request, Optional<EngineException> halt) {
-        body.removeAll(); // the button that closes stays: it may have the focus
+        body.removeAll(); // leave the close button, which may have the focus
         if (halt.isPresent()) {
             body.add(request, refusals.notice(halt.get(), words.locale()));
             return;
@@ -160,12 +162,12 @@ class BulkDialog extends HtmlContainer {
         apart(() -> work(bulk::proceed, () -> bulk.left() > 0, progress), halt -> result(bulk, halt, undoable));
     }
 
-    /** Adds a bar; what is returned moves it, from any thread. */
+    /** Adds a progress bar and returns a callback that updates it from any thread. */
     private Consumer<Integer> progress(String text, int all) {
         Element bar = new Element("progress").setAttribute("max", String.valueOf(all));
         bar.setAttribute("value", "0").setAttribute("aria-label", words.t("inbox.bulk.progress.label"));
         Paragraph so = new Paragraph(words.t(text, 0, all));
-        so.getElement().setAttribute("aria-hidden", "true"); // the bar tells it, and not four times a second
+        so.getElement().setAttribute("aria-hidden", "true"); // the bar is accessible; avoid four announcements a second
         body.add(so);
         body.getElement().appendChild(bar);
         return UI.getCurrent()
@@ -177,7 +179,7 @@ class BulkDialog extends HtmlContainer {
                         () -> stopped.set(true));
     }
 
-    /** On a thread of its own, which alone touches the bulk until it has ended. It stops when this dialog goes. */
+    /** Runs the work on a new thread, which has exclusive use of the operation. It stops when the dialog closes. */
     private static void apart(Supplier<Optional<EngineException>> work, Consumer<Optional<EngineException>> ended) {
         Consumer<Optional<EngineException>> told = UI.getCurrent().accessLater(ended::accept, () -> {});
         Thread.ofPlatform().daemon().name("bulk").start(() -> told.accept(work.get()));
@@ -196,7 +198,7 @@ class BulkDialog extends HtmlContainer {
             return Optional.empty();
         } catch (EngineException halt) {
             return Optional.of(halt);
-        } catch (RuntimeException e) { // or the bar would stand still for ever
+        } catch (RuntimeException e) { // otherwise the progress bar would hang
             return Optional.of(new EngineException.Failed("a bulk action", e));
         }
     }
@@ -222,7 +224,7 @@ class BulkDialog extends HtmlContainer {
         close.focus();
     }
 
-    /** Each reason once, with the cases that it holds for. */
+    /** Groups the rejected tasks' cases by reason. */
     private Div reasons(Bulk bulk) {
         Map<String, List<Tasks.Task>> byReason = new LinkedHashMap<>();
         bulk.refused()

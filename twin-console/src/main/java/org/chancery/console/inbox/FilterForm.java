@@ -20,7 +20,7 @@ import org.chancery.engine.Inboxes.Filter;
 import org.chancery.engine.Inboxes.Sort;
 import org.chancery.engine.Inboxes.Step;
 
-/** Narrows the list by service, step and case data, and sorts it. Nothing happens before the person says so. */
+/** Filters the list by service, step and case data, and sorts it. Changes take effect only when applied. */
 class FilterForm extends Div {
 
     private static final long serialVersionUID = 1;
@@ -86,7 +86,7 @@ class FilterForm extends Div {
                 .toList();
     }
 
-    /** An amount may be typed as the list shows it. */
+    /** Accepts amounts with thousands separators, as the list displays them. */
     private static String bound(Asked one) {
         String typed = one.field().value();
         return one.test() != Test.IS && typed.matches("[\\d,. ]+") ? typed.replaceAll("[, ]", "") : typed;
@@ -111,7 +111,7 @@ class FilterForm extends Div {
 
     private Field choice(String id, String label, String none, String chosen, Map<String, String> options) {
         if (!chosen.isEmpty()) {
-            options.putIfAbsent(chosen, chosen); // no task has it at present
+            options.putIfAbsent(chosen, chosen); // no task currently has this value
         }
         Field field = Field.choice("filter-" + id, label, none, List.copyOf(options.keySet()), options::get);
         field.set(chosen);

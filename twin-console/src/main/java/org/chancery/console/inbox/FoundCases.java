@@ -13,7 +13,7 @@ import org.chancery.console.shell.Rows;
 import org.chancery.engine.Cases.Summary;
 import org.chancery.engine.Inboxes;
 
-/** Below the tasks that a search found: the cases, also those that have ended or lie with another department. */
+/** Lists the matching cases below the task search results, including ended cases and those at other departments. */
 final class FoundCases extends Section {
 
     private static final long serialVersionUID = 1;
@@ -28,7 +28,7 @@ final class FoundCases extends Section {
         setAriaLabel(words.t("inbox.cases"));
     }
 
-    /** @param search empty if nothing is searched for */
+    /** @param search empty if there is no search */
     void show(String search) {
         removeAll();
         setVisible(!search.isBlank());

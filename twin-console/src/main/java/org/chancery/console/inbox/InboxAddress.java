@@ -20,17 +20,17 @@ import org.chancery.engine.Inboxes.Urgency;
 import org.chancery.engine.Inboxes.Whose;
 
 /**
- * All that the inbox shows, as its address holds it: a colleague who opens the link sees the same list, as far as its
- * tasks are theirs to see. What cannot be read is left out.
+ * The state of the inbox, as encoded in its URL. A colleague who opens the link sees the same list, limited to the
+ * tasks they may see. Invalid values are ignored.
  *
- * @param page from 1
- * @param task id of the one that is open; empty for none
+ * @param page one-based page number
+ * @param task id of the open task; empty if there is none
  */
 record InboxAddress(Filter filter, Sort sort, int page, Selection selection, String task) {
 
     static final InboxAddress PLAIN = new InboxAddress(Filter.of(Whose.TO_DO), Sort.URGENCY, 1, Selection.NONE, "");
 
-    /** More would make an address that servers refuse; the screen still holds them. */
+    /** More ids would make the URL too long for servers; the view still retains them. */
     private static final int MOST_IDS = 100;
 
     private static final String COLUMN = "column.";
@@ -97,7 +97,7 @@ record InboxAddress(Filter filter, Sort sort, int page, Selection selection, Str
         return QueryParameters.simple(query);
     }
 
-    /** Another list: nothing is selected in it, or an act would hit what nobody has looked at. */
+    /** Clears the selection if the filter changes, so that a bulk action cannot affect unseen tasks. */
     InboxAddress listing(Filter other, Sort order) {
         return new InboxAddress(other, order, 1, other.equals(filter) ? selection : Selection.NONE, "");
     }
@@ -122,7 +122,7 @@ record InboxAddress(Filter filter, Sort sort, int page, Selection selection, Str
         return filter.equals(other.filter) && sort.equals(other.sort) && page == other.page;
     }
 
-    /** Whether the selection is too long for the address. */
+    /** Returns whether the selection is too large for the URL. */
     boolean overflows() {
         return selection.tasks().size() > MOST_IDS;
     }

@@ -14,7 +14,7 @@ import org.chancery.engine.Inboxes.Filter;
 import org.chancery.engine.Inboxes.Saved;
 import org.chancery.engine.Inboxes.Whose;
 
-/** All that chooses a list: search, links, and the folded forms that filter, sort and save. */
+/** The controls that select a list: search, quick links, and collapsible forms to filter, sort and save. */
 class InboxTools extends Div {
 
     private static final long serialVersionUID = 1;
@@ -64,7 +64,7 @@ class InboxTools extends Div {
         return form;
     }
 
-    /** Whoever looks for a case does not know who holds it, or where: a search begins with all that they may see. */
+    /** Searches all visible tasks, since the user may not know who holds a case or where it is. */
     private void find(String text) {
         go.accept(address.listing(
                 Filter.of(text.isEmpty() ? Whose.TO_DO : Whose.GROUPS).searching(text)));
@@ -88,7 +88,7 @@ class InboxTools extends Div {
         said.removeAll();
     }
 
-    /** They are opened with keys that a node without a quorum may not have at hand; the lists need none. */
+    /** Saved filters are encrypted with keys that may be unavailable without a quorum; the lists work without them. */
     private List<Saved> saved() {
         try {
             return inboxes.saved(SignedIn.actor());

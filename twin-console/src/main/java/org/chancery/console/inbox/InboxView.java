@@ -39,7 +39,7 @@ import org.chancery.engine.Inboxes.Choices;
 import org.chancery.engine.Inboxes.Next;
 import org.chancery.engine.Shards;
 
-/** Open work, and beside it the chosen task. The address holds filter, order, page, selection and task. */
+/** The open tasks, next to the selected task. The filter, order, page, selection and task are in the URL. */
 @Route("inbox")
 @RolesAllowed({"CLERK", "SUPERVISOR", "APPLICANT"})
 public class InboxView extends Screen implements BeforeEnterObserver {
@@ -101,12 +101,12 @@ public class InboxView extends Screen implements BeforeEnterObserver {
         return SignedIn.actor().is(Role.CLERK) || SignedIn.actor().is(Role.SUPERVISOR);
     }
 
-    /** Applicants take no tasks from a pool; what is theirs is asked of them. */
+    /** Applicants get a different title: they do not claim tasks from a pool. */
     private static String title() {
         return isStaff() ? "inbox.title" : "nav.asked";
     }
 
-    /** The address of the inbox with this task open. */
+    /** Returns the query parameters that open this task in the inbox. */
     public static QueryParameters address(String taskId) {
         return InboxAddress.PLAIN.opening(taskId).query();
     }
@@ -145,7 +145,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
         InboxAddress asked = InboxAddress.of(event.getLocation().getQueryParameters());
         boolean sameList = choices != null && asked.listsAs(address);
         boolean keepsSelection = address.overflows() && asked.filter().equals(address.filter());
-        // Opening or closing a task leaves the rows where they are; asking for the same list again does not.
+        // Opening or closing a task leaves the rows in place; requesting the same list again reloads it.
         boolean stays = sameList && !(asked.task().isEmpty() && address.task().isEmpty());
         address = keepsSelection ? asked.selecting(address.selection()) : asked;
         said.removeAll();
@@ -159,7 +159,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
         UI.getCurrent().navigate(InboxView.class, to.query());
     }
 
-    /** Changes the address where it stands: the way back is not to lead through every tick. */
+    /** Replaces the URL in place, so that each selection change does not add a history entry. */
     private void become(InboxAddress now) {
         address = now;
         list.follow(address);
@@ -177,7 +177,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
     }
 
     private void refresh() {
-        if (list.refresh()) { // the forms stay as they are: somebody may be typing
+        if (list.refresh()) { // leave the forms alone: the user may be typing
             choices = inboxes.choices(SignedIn.actor());
             address = list.list(address, choices.columns());
         }
@@ -211,7 +211,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
         focus(why);
     }
 
-    /** What had the focus is gone or far away; the keyboard goes on from here. */
+    /** Moves the keyboard focus here, because the focused element was removed or is far away. */
     private static void focus(Component on) {
         on.getElement().setAttribute("tabindex", "-1").callJsFunction("focus");
     }
@@ -278,7 +278,7 @@ public class InboxView extends Screen implements BeforeEnterObserver {
             });
         }
 
-        /** Whether one of them can have a certain task, its guard says. */
+        /** Returns the candidates for reassignment. The engine checks their eligibility for each task. */
         private List<String> colleagues() {
             return engine.workplace().duties().chart(SignedIn.actor()).members().stream()
                     .filter(member -> member.onDuty() && !Collections.disjoint(member.groups(), choices.departments()))

@@ -22,7 +22,7 @@ import org.chancery.engine.Inboxes.Step;
 import org.chancery.engine.Inboxes.Urgency;
 import org.chancery.engine.Tasks;
 
-/** Says filters, columns and urgency in one person's language. */
+/** Formats inbox filters, columns and urgency in the user's language. */
 record InboxWords(Texts texts, ModelTexts models, OfficeTime time, People people, Clock clock, Locale locale) {
 
     String t(String key, Object... parameters) {
@@ -65,9 +65,9 @@ record InboxWords(Texts texts, ModelTexts models, OfficeTime time, People people
         return texts.find("org." + group, locale).orElse(group);
     }
 
-    /** Urgency in words; a sign and a colour only repeat them. Empty if the task has no date. */
+    /** Formats the urgency, which the icon and colour only reinforce. Empty if the task has no due date. */
     String due(Row row) {
-        // of today the hour is what counts, and the line has no room for both
+        // for today show only the time; there is no space for the date as well
         String date = row.due()
                 .map(by -> isDueToday(row) ? time.hour(by) : time.minute(by, locale))
                 .orElse("");
@@ -84,7 +84,7 @@ record InboxWords(Texts texts, ModelTexts models, OfficeTime time, People people
         return row.due().map(time::date).equals(Optional.of(time.date(clock.instant())));
     }
 
-    /** Why 'next task' gave this one. */
+    /** Explains why 'next task' selected this task. */
     String why(Next next) {
         Row row = next.row();
         boolean dated = row.due().isPresent() || row.urgency() == Urgency.PAUSED;
@@ -98,7 +98,7 @@ record InboxWords(Texts texts, ModelTexts models, OfficeTime time, People people
         return String.join(locale.getLanguage().equals("en") ? " " : "", said);
     }
 
-    /** Every part of a filter, each as a phrase. */
+    /** Returns one phrase for each criterion of a filter. */
     List<String> parts(Filter filter, Choices choices) {
         List<String> parts = new ArrayList<>(List.of(t("inbox.list." + filter.whose())));
         filter.urgency().ifPresent(urgency -> parts.add(t("inbox.list." + urgency)));
@@ -112,7 +112,7 @@ record InboxWords(Texts texts, ModelTexts models, OfficeTime time, People people
         return parts;
     }
 
-    /** Those parts that the filter's form sets. */
+    /** Returns phrases for only the criteria that the filter form sets. */
     List<String> narrowing(Filter filter, Choices choices) {
         List<String> parts = new ArrayList<>();
         if (!filter.service().isEmpty()) {

@@ -16,7 +16,7 @@ import org.chancery.engine.Inboxes.Saved;
 import org.chancery.engine.Inboxes.Urgency;
 import org.chancery.engine.Inboxes.Whose;
 
-/** The default lists, the jurisdictions and the saved filters, each one click away and with its count. */
+/** Links to the default lists, jurisdictions and saved filters, each with its task count. */
 class ListLinks extends Div {
 
     private static final long serialVersionUID = 1;
@@ -34,7 +34,7 @@ class ListLinks extends Div {
         getElement().setAttribute("data-key", "filters");
     }
 
-    /** A list keeps the jurisdiction, and a jurisdiction the list: 'mine, overdue, in that district' is two clicks. */
+    /** List and jurisdiction links preserve each other, so 'mine, overdue, in that district' takes two clicks. */
     void show(InboxAddress address, Choices choices, List<Saved> saved) {
         removeAll();
         counted.clear();

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.console.shell.LiveChanges;
 
 /**
- * Runs a screen's refresh when asked, but rests after each for many times as long as it took: forty open inboxes of
- * 100,000 tasks must leave the node its processors. What is asked for meanwhile is done once, after the rest. To be
- * called under the session's lock.
+ * Throttles a view's refresh with a cooldown proportional to its duration, so that forty open inboxes of 100,000 tasks
+ * do not saturate the CPU. Requests during the cooldown are merged into one refresh. Must be called under the session
+ * lock.
  */
 final class Paced implements Runnable {
 

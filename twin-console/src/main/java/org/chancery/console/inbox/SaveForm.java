@@ -16,7 +16,7 @@ import org.chancery.engine.Inboxes.Choices;
 import org.chancery.engine.Inboxes.Filter;
 import org.chancery.engine.Inboxes.Saved;
 
-/** Saves the filter and order that are shown, for oneself or one's department, and removes saved ones. */
+/** Saves the current filter and sort order for the user or a department, and removes saved filters. */
 class SaveForm extends Div {
 
     private static final long serialVersionUID = 1;

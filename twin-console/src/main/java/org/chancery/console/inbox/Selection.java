@@ -3,7 +3,11 @@ package org.chancery.console.inbox;
 import java.util.HashSet;
 import java.util.Set;
 
-/** @param all whether all that match are selected, on every page, except {@code tasks}; or else only these */
+/**
+ * The selected tasks.
+ *
+ * @param all if true, all matching tasks on every page except {@code tasks}; otherwise only those
+ */
 record Selection(boolean all, Set<String> tasks) {
 
     static final Selection NONE = new Selection(false, Set.of());

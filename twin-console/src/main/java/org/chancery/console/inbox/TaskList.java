@@ -29,8 +29,8 @@ import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.TaskIds;
 
 /**
- * One page of tasks. Its rows move only when the person asks for it: what comes is counted above them, and what goes
- * stays in its place, marked.
+ * One page of tasks. Rows move only on request: new tasks are counted above the list, and removed ones stay in place,
+ * marked.
  */
 class TaskList extends Div {
 
@@ -38,7 +38,7 @@ class TaskList extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** What the list asks of its screen. */
+    /** Callbacks to the enclosing view. */
     interface Listener {
         void selected(Selection selection);
 
@@ -90,7 +90,7 @@ class TaskList extends Div {
         add(status, bar, body);
     }
 
-    /** @return the address of what is listed: the last page, if there are fewer than were asked for */
+    /** @return the location shown, which is the last page if the requested page does not exist */
     InboxAddress list(InboxAddress wanted, List<Column> columns) {
         Actor actor = SignedIn.actor();
         matching = inboxes.ids(actor, wanted.filter());
@@ -161,15 +161,15 @@ class TaskList extends Div {
         return link;
     }
 
-    /** The button that had the focus is gone. */
+    /** Focuses the first link, because the focused button was removed. */
     void focusFirst() {
         body.getElement().executeJs("this.querySelector('a')?.focus({preventScroll: true})");
     }
 
     /**
-     * Brings the rows up to date where they stand.
+     * Updates the rows in place.
      *
-     * @return whether tasks have come, and there is no row to keep in its place
+     * @return whether new tasks have arrived while the list is empty
      */
     boolean refresh() {
         Actor actor = SignedIn.actor();
@@ -190,7 +190,7 @@ class TaskList extends Div {
         return rows.isEmpty() && come > 0;
     }
 
-    /** Shows what is selected and open, and has every link keep it. */
+    /** Shows the selection and the open task, and updates all links to preserve them. */
     void follow(InboxAddress now) {
         address = now;
         rows.forEach(row -> row.follow(address));

@@ -18,12 +18,12 @@ import org.chancery.engine.Duties;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Tasks;
 
-/** One task: what it is about, who holds it, and its form, to be filled in by its holder only. */
+/** Shows one task with its subject, assignee and form. Only the assignee can fill in the form. */
 class TaskPanel extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** Told what became of the task. */
+    /** Notified when the task changes or is finished. */
     interface Listener {
         void changed();
 
@@ -42,7 +42,7 @@ class TaskPanel extends Div {
         try {
             show(with.engine.tasks().open(SignedIn.actor(), taskId));
         } catch (EngineException gone) {
-            // Completed by somebody else, or never this person's: either way there is nothing to do here.
+            // Completed by another user, or not available to this one: there is nothing to do.
             add(with.refusals.notice(gone, getLocale()));
         }
     }
@@ -59,7 +59,7 @@ class TaskPanel extends Div {
         add(head(task), with.clocks.panel(task), wayTo(beside), both);
     }
 
-    /** Where the case's papers stand below a long form, not beside it. */
+    /** Returns a jump link for layouts in which the case's documents are below a long form. */
     private NativeButton wayTo(Div beside) {
         beside.getElement().setAttribute("tabindex", "-1").setAttribute("data-key", "papers");
         NativeButton way = new NativeButton(
@@ -70,7 +70,7 @@ class TaskPanel extends Div {
         return way;
     }
 
-    /** What the task is and what it is about. */
+    /** Shows the task's name and subject. */
     private Div head(Tasks.Task task) {
         RouterLink number = new RouterLink(task.caseNumber(), CaseView.class, task.caseNumber());
         number.addClassName("case-number");
@@ -108,7 +108,7 @@ class TaskPanel extends Div {
         return form;
     }
 
-    /** Who holds the task, and what can be done about that. */
+    /** Shows the assignee, with a button to claim or release the task. */
     private Div holding(Tasks.Task task) {
         Span holder = new Span(with.holder(task, getLocale()));
         holder.addClassName("task-holder");

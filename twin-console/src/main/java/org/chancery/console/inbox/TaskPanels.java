@@ -20,7 +20,7 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Tasks;
 
-/** Makes the panel of a task, with what it needs from the rest of the console. */
+/** Creates task panels and holds their dependencies. */
 public final class TaskPanels {
 
     final Engine engine;
@@ -65,7 +65,7 @@ public final class TaskPanels {
         return new DutyScreens(engine.workplace().duties(), refusals, people, words);
     }
 
-    /** What stands beside a task's form: the diagram, documents and comments, and the trail of its case. */
+    /** Creates the sidebar of a task form: the case's diagram, documents, comments and history. */
     Div beside(Tasks.Task task) {
         Div beside = new Div();
         beside.addClassName("task-beside");
@@ -80,7 +80,7 @@ public final class TaskPanels {
         return beside;
     }
 
-    /** Who holds the task, in words. */
+    /** Describes the task's assignee. */
     String holder(Tasks.Task task, Locale locale) {
         return task.assignee()
                 .map(person -> person.equals(SignedIn.actor().personId())

@@ -12,7 +12,7 @@ import org.chancery.engine.Inboxes.Row;
 import org.chancery.engine.Inboxes.Value;
 import org.chancery.engine.Tasks;
 
-/** One line of the list. What changes in it keeps its height, so that the lines below stay where they are. */
+/** One row of the task list. Updates never change its height, so the rows below do not move. */
 class TaskRow extends ListItem {
 
     private static final long serialVersionUID = 1;
@@ -26,7 +26,7 @@ class TaskRow extends ListItem {
     private final Tick tick;
     private boolean gone;
 
-    /** @param ticked is told when it is selected or no longer; empty if it cannot be */
+    /** @param ticked called when the row is selected or deselected; empty if it is not selectable */
     TaskRow(Row row, List<Column> columns, InboxWords words, TaskPanels panels, Optional<Consumer<Boolean>> ticked) {
         this.words = words;
         this.panels = panels;
@@ -83,7 +83,7 @@ class TaskRow extends ListItem {
                 .orElse(held));
     }
 
-    /** @param now the task, if it is still open and this person's to see */
+    /** @param now the task, if it is still open and visible to the user */
     void showGone(Optional<Row> now) {
         mark(true);
         say(now.map(row -> words.t("inbox.row.left", panels.holder(row.task(), words.locale())))

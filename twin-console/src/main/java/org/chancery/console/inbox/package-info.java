@@ -1,2 +1,2 @@
-/** The inbox: work a person holds or may take, and the form of one task. */
+/** The inbox: the tasks that a user holds or may claim, and the form of one task. */
 package org.chancery.console.inbox;

@@ -26,7 +26,7 @@ import org.chancery.engine.Operations.Incident;
 import org.chancery.engine.Operations.Request;
 import org.chancery.engine.Operations.Source;
 
-/** One cause: how it failed, what operators have noted, and its incidents, to be retried one by one or all at once. */
+/** Shows one incident cause: the failure, the operators' note and its incidents, to retry singly or all at once. */
 class CausePanel extends Div {
 
     private static final long serialVersionUID = 1;

@@ -20,7 +20,7 @@ import org.chancery.console.shell.ShardsLeftOut;
 import org.chancery.engine.Operations.Cause;
 import org.chancery.engine.Shards;
 
-/** The incident centre: what is stuck, by cause; or the one cause that the address names. */
+/** Lists incidents grouped by cause, or shows the cause given in the URL. */
 @Route("incidents")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class IncidentsView extends Screen implements BeforeEnterObserver {

@@ -1,2 +1,2 @@
-/** What is stuck, by its cause. */
+/** Views of incidents, grouped by cause. */
 package org.chancery.console.incidents;

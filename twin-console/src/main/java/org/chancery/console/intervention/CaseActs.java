@@ -24,10 +24,10 @@ import org.chancery.engine.Operations.Move;
 import org.chancery.engine.Operations.Variable;
 
 /**
- * The forms of what can be done to a case, each resting on the course that was on the screen.
+ * Opens the forms for intervening in a case. Each is based on the case state that was displayed.
  *
- * @param place where a form is opened
- * @param done is run after an act
+ * @param place the container for the open form
+ * @param done runs after a successful action
  */
 record CaseActs(Workshop workshop, String number, Course course, Div place, Runnable done) {
 

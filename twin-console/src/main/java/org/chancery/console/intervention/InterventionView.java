@@ -32,7 +32,7 @@ import org.chancery.engine.Operations.Incident;
 import org.chancery.engine.Operations.Source;
 import org.chancery.engine.Operations.Variable;
 
-/** Where an operator changes the case that the address names. A form that is open keeps what it was opened on. */
+/** Lets an operator modify the case given in the URL. An open form retains the state that it was opened with. */
 @Route("intervene")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class InterventionView extends Screen implements BeforeEnterObserver {
@@ -142,7 +142,7 @@ public class InterventionView extends Screen implements BeforeEnterObserver {
         standing.add(buttons);
     }
 
-    /** Those that can be corrected first. */
+    /** Lists the variables, editable ones first. */
     private Component variables(Course course, CaseActs acts) {
         Map<Boolean, List<Variable>> locked = course.variables().stream()
                 .collect(Collectors.partitioningBy(variable -> variable.lock().isPresent()));

@@ -1,2 +1,2 @@
-/** One case, as a process operator changes it by hand. */
+/** Views for a process operator's manual intervention in one case. */
 package org.chancery.console.intervention;

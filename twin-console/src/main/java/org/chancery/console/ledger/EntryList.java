@@ -23,12 +23,12 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A page of entries, newest first; each opens to its public part, which names nobody. */
+/** A page of ledger entries, newest first. Each expands to show its public part, which names no person. */
 class EntryList extends Div {
 
     private static final long serialVersionUID = 1;
     private static final int PAGE = 20;
-    /** So long may it grow while it is looked at. */
+    /** The size to which the list may grow through live updates. */
     private static final int LONGEST = 200;
 
     private static final int SUMMARY = 5;
@@ -41,8 +41,8 @@ class EntryList extends Div {
     private long next;
 
     /**
-     * @param names of a record and one of its transitions to the name of its element, empty if it has none
-     * @param before list the entries below this index, newest first
+     * @param names maps a record and one of its transitions to the element's name, or to an empty string
+     * @param before lists the entries below this index, newest first
      */
     EntryList(
             Ledger ledger,
@@ -80,7 +80,7 @@ class EntryList extends Div {
         add(pager);
     }
 
-    /** Puts what came since on top; what somebody reads stays open, and stays where the keyboard is. */
+    /** Adds new entries at the top, preserving expanded entries and the keyboard focus. */
     void newest() {
         long size = ledger.head().size();
         if (next == 0 || size - next > PAGE || getComponentCount() > LONGEST) {
@@ -113,7 +113,7 @@ class EntryList extends Div {
             what.setText(summary(json));
             text = JSON.writerWithDefaultPrettyPrinter().writeValueAsString(json);
         } catch (JacksonException notJson) {
-            kind.setText(getTranslation("entry.other")); // shown as it stands
+            kind.setText(getTranslation("entry.other")); // show the raw text
         }
         Div line = new Div(index, kind, what);
         line.addClassName("entry-line");
@@ -123,7 +123,7 @@ class EntryList extends Div {
         return new NativeDetails(line, pre);
     }
 
-    /** The first things that happened, alike ones counted; flows that were taken say nothing that the steps do not. */
+    /** Summarises the first transitions and counts duplicates. Taken flows are omitted as redundant. */
     private String summary(JsonNode json) {
         Map<String, Integer> told = new LinkedHashMap<>();
         for (JsonNode transition : json.path("transitions")) {

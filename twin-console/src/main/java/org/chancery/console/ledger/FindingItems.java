@@ -14,10 +14,10 @@ import org.chancery.engine.Seals;
 import org.chancery.ledger.Harmless;
 import org.chancery.ledger.Judgement;
 
-/** What a witness's statement lists: in words and names where this node found the same, and always as it is signed. */
+/** Renders a witness's findings as signed, adding a localised explanation if this node has the same finding. */
 final class FindingItems {
 
-    /** Longer than any sentence of ours; what a witness of others lists may be of any length. */
+    /** Longer than any of our own messages; a third-party witness may send text of any length. */
     private static final int LONGEST = 2000;
 
     private final Function<Judgement, Optional<Seals.Told>> told;
@@ -26,8 +26,8 @@ final class FindingItems {
     private final BiFunction<String, Object[], String> translation;
 
     /**
-     * @param names of a process, by its key and version
-     * @param translation text of a key with parameters
+     * @param names returns the name resolver for a process key and version
+     * @param translation translates a key with parameters
      */
     FindingItems(
             Function<Judgement, Optional<Seals.Told>> told,

@@ -37,7 +37,7 @@ import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
 import tools.jackson.databind.JsonNode;
 
-/** Voters, head, checkpoint and entries. The address holds the shard, and from which entry on the list reads. */
+/** Shows the voters, tree head, checkpoint and entries. The shard and the list position are in the URL. */
 @Route("ledger")
 @PermitAll
 public class LedgerView extends Screen implements BeforeEnterObserver {
@@ -88,7 +88,7 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
     private void refresh() {
         showStatus();
         if (before == Long.MAX_VALUE) {
-            list.newest(); // an older page does not move under the reader
+            list.newest(); // only the first page is updated live
         }
     }
 
@@ -181,19 +181,19 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
         entries.add(new H2(t("ledger.entries")), list);
     }
 
-    /** Deployed processes by key and version. */
+    /** Returns the definition ids by process key and version. */
     private Map<String, String> definitions() {
         return engine.models().versions().stream()
                 .collect(Collectors.toMap(
                         version -> version.key() + ' ' + version.version(), Models.Version::definitionId, (a, b) -> a));
     }
 
-    /** Elements by their names, as far as the entry says to which deployed process they belong. */
+    /** Resolves element names if the entry identifies their deployed process. */
     private BiFunction<JsonNode, JsonNode, String> names() {
         Map<String, String> definitions = definitions();
         return (record, transition) -> {
             String element = transition.path("element").asString("");
-            JsonNode said = transition.has("process") ? transition : record; // a record says once what all share
+            JsonNode said = transition.has("process") ? transition : record; // values shared by all transitions are stored on the record
             String definition = definitions.get(said.path("process").asString("")
                     + ' '
                     + said.path("version").asString(""));
@@ -203,7 +203,7 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
         };
     }
 
-    /** Short enough to compare by eye; the whole hash as its title. */
+    /** Shortens the root hash for visual comparison; the tooltip has the full hash. */
     static Code hash(Head head) {
         String hex = head.root().hex();
         Code code = new Code(hex.substring(0, 16) + "…");

@@ -10,17 +10,17 @@ import org.chancery.ledger.Judgement;
 import org.chancery.ledger.Lawfulness;
 
 /**
- * What several witnesses found, once each: together where all who have judged that far list it, apart where one of them
- * does not. Whoever has not come that far yet says nothing about it. In the order of the log.
+ * The findings of several witnesses, deduplicated and in log order. A witness that has not yet checked an entry does
+ * not count for it.
  *
- * @param agreed listed by every witness that has judged the entry
- * @param apart listed by some of them only
+ * @param agreed findings listed by every witness that has checked the entry
+ * @param apart findings listed by only some of them
  */
 record ToldFindings(List<Judgement> agreed, List<Disputed> apart) {
 
     /**
-     * @param by names of the keys of those who list it
-     * @param notBy of those who have judged the entry and do not
+     * @param by key names of the witnesses that list the finding
+     * @param notBy key names of those that have checked the entry and do not list it
      */
     record Disputed(Judgement finding, List<String> by, List<String> notBy) {
         Disputed {
@@ -33,7 +33,7 @@ record ToldFindings(List<Judgement> agreed, List<Disputed> apart) {
         Map<String, Judgement> all = new LinkedHashMap<>();
         Map<Lawfulness, Set<String>> listed = new LinkedHashMap<>();
         for (Lawfulness said : statements) {
-            // one line for each finding, as it is signed: what was fetched and what was found here are written alike
+            // compare the signed lines, which have the same form for local and fetched findings
             List<String> lines = said.findingsText().lines().toList();
             listed.put(said, Set.copyOf(lines));
             for (int i = 0; i < lines.size(); i++) {

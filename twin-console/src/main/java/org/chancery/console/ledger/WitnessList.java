@@ -22,12 +22,12 @@ import org.chancery.ledger.Lawfulness;
 import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.Witnesses;
 
-/** Who watches the log from outside: how far each has cosigned it, and what each states of its lawfulness. */
+/** Lists the log's witnesses, with how far each has cosigned it and each one's conformance statement. */
 class WitnessList extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** More would push the entries off the screen; the signed statement has them all. */
+    /** More would push the entries off the screen; the signed statement lists them all. */
     private static final int FINDINGS_SHOWN = 20;
 
     private final transient ShardAddress shard;

@@ -1,2 +1,2 @@
-/** The ledger as anyone signed in may see it: its voters, its head, its checkpoint, its entries. */
+/** The ledger view for all signed-in users: voters, tree head, checkpoint and entries. */
 package org.chancery.console.ledger;

@@ -13,7 +13,7 @@ import org.chancery.console.shell.Rows;
 import org.chancery.engine.Operations.Mapping;
 import org.chancery.engine.Operations.Request;
 
-/** Each element at which cases stand, with what it becomes and what keeps it from that. */
+/** Lists each element with waiting cases, its migration target and any obstacle. */
 class MappingRows extends Div {
 
     private static final long serialVersionUID = 1;
@@ -22,7 +22,7 @@ class MappingRows extends Div {
     private final transient Request request;
     private final String to;
 
-    /** @param from and {@code to}: ids of both definitions */
+    /** @param from the id of the source definition; {@code to} is the id of the target */
     MappingRows(Workshop workshop, Request request, String from, String to, List<Mapping> mappings) {
         this.workshop = workshop;
         this.request = request;

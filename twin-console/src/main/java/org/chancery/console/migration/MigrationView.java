@@ -29,7 +29,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Operations.Mapping;
 import org.chancery.engine.Operations.Request;
 
-/** The wizard that takes the cases of one version to a newer one. The address holds both, and the mapping. */
+/** A wizard that migrates one version's cases to a newer version. Both versions and the mapping are in the URL. */
 @Route(MigrationView.ROUTE)
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class MigrationView extends Screen implements BeforeEnterObserver {

@@ -6,12 +6,12 @@ import java.util.function.Function;
 import org.chancery.console.shell.Choice;
 import org.chancery.engine.Operations.Request;
 
-/** A choice of the wizard. It leads to the address of the request that it makes, and keeps the keyboard there. */
+/** A select in the wizard. On change, it navigates to the URL of the resulting request and regains the focus. */
 class Pick extends Choice {
 
     private static final long serialVersionUID = 1;
 
-    /** @param options value to text, in their order */
+    /** @param options labels by value, in display order */
     Pick(String id, Map<String, String> options, String chosen, Function<String, Request> request) {
         super(options, chosen);
         setId(id);

@@ -27,7 +27,7 @@ import org.chancery.engine.Operations.Service;
 import org.chancery.engine.Operations.Version;
 import org.chancery.engine.Shards;
 
-/** Each service with the versions under which its cases run. */
+/** Lists each service with the versions that its cases run on. */
 @Route("versions")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class VersionsView extends Screen implements BeforeEnterObserver {
@@ -39,7 +39,7 @@ public class VersionsView extends Screen implements BeforeEnterObserver {
     private final Div acting = new Div();
     private final Div list = new Div();
 
-    /** Not redrawn by itself: counting all open cases at each change anywhere would cost more than it tells. */
+    /** Does not refresh automatically, because counting all open cases on every change would be too costly. */
     public VersionsView(Workshop workshop, Shards shards, LiveChanges live) {
         super("versions.title");
         this.workshop = workshop;
@@ -82,7 +82,7 @@ public class VersionsView extends Screen implements BeforeEnterObserver {
         Div intake = new Div(
                 Workshop.styled(text(t(service.suspended() ? "versions.closed" : "versions.taking")), "tag"),
                 Workshop.styled(new NativeButton(title, click -> ask(service, name, title)), "link"));
-        // nobody applies for a process that another one starts
+        // a process started by another process takes no applications
         intake.setVisible(workshop.engine().models().services().stream()
                 .anyMatch(offered -> offered.key().equals(service.key())));
         Section section = new Section(new H2(name), Workshop.styled(intake, "links", "acts"), rows);

@@ -1,2 +1,2 @@
-/** The versions under which cases run: suspending them, and taking their cases to a newer one. */
+/** Views for suspending versions and migrating their cases to a newer one. */
 package org.chancery.console.migration;

@@ -29,7 +29,7 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Models;
 
-/** Every deployed version with its diagram. The address holds the chosen version. */
+/** Lists all deployed versions and shows the diagram of the one selected in the URL. */
 @Route("models")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR"})
 public class ModelsView extends Screen implements BeforeEnterObserver {

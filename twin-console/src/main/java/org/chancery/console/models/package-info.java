@@ -1,2 +1,2 @@
-/** Models in force. */
+/** The view of deployed models. */
 package org.chancery.console.models;

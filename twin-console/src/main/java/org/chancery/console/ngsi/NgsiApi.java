@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** The city by NGSI-LD. */
+/** Serves the city twin over NGSI-LD. */
 @RestController
 class NgsiApi {
 
@@ -30,14 +30,14 @@ class NgsiApi {
         this.twin = twin;
     }
 
-    /** Needs no account: JSON-LD processors fetch contexts without one. */
+    /** Public, because JSON-LD processors fetch contexts without credentials. */
     @GetMapping(Ngsi.ROOT + "/jsonldContexts/{name:core|city}")
     ResponseEntity<byte[]> context(@PathVariable String name) {
         Map<String, String> type = Map.of(HttpHeaders.CONTENT_TYPE, "application/ld+json");
         return sent(new Ngsi.Response(200, type, ngsi().context(name).orElseThrow()));
     }
 
-    /** Every method and type comes here, so that the broker refuses them as its standard says. */
+    /** Accepts all methods and content types, so that the broker can reject them as the standard requires. */
     @RequestMapping(Ngsi.ROOT + "/**")
     ResponseEntity<byte[]> answer(HttpServletRequest request) throws IOException {
         Map<String, String> headers = new HashMap<>();

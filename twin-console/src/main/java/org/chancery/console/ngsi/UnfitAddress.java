@@ -9,8 +9,8 @@ import org.springframework.security.web.firewall.RequestRejectedHandler;
 import org.springframework.stereotype.Component;
 
 /**
- * Answers what the firewall keeps from the broker, such as a path with an empty id. The server's page of errors leads to
- * the log-in, whose 200 a program would take for the success of its write.
+ * Responds to NGSI-LD requests that the firewall rejects, such as a path with an empty id. The default error page
+ * redirects to the login page, whose 200 an API client would mistake for a successful write.
  */
 @Component
 class UnfitAddress implements RequestRejectedHandler {

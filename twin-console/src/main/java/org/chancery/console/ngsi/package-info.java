@@ -1,2 +1,2 @@
-/** The address of NGSI-LD; what it answers is the twin's {@link org.chancery.twin.Ngsi}. */
+/** The NGSI-LD endpoint, which delegates to the twin's {@link org.chancery.twin.Ngsi}. */
 package org.chancery.console.ngsi;

@@ -8,12 +8,12 @@ import java.util.function.BiFunction;
 import org.chancery.ledger.Harmless;
 import org.chancery.ledger.NodeRole;
 
-/** An order's line ({@link org.chancery.ledger.NodeOrder}) for people: what happens, and what to compare. */
+/** Describes a line of a {@link org.chancery.ledger.NodeOrder}: its effect and the values to verify. */
 final class ChangeWords {
 
     private final BiFunction<String, Object[], String> texts;
 
-    /** @param texts the text under a key, filled */
+    /** @param texts translates a key with parameters */
     ChangeWords(BiFunction<String, Object[], String> texts) {
         this.texts = texts;
     }
@@ -39,7 +39,7 @@ final class ChangeWords {
         };
     }
 
-    /** As the new machine printed it. */
+    /** Returns the certificate's fingerprint as the joining node printed it. */
     private static String hash(String certificate) {
         try {
             return HexFormat.of()

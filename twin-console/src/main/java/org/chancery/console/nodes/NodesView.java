@@ -30,7 +30,7 @@ import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.NodeRole;
 import org.chancery.ledger.Roster;
 
-/** The cluster's nodes: who leads, how far each is, and the orders by which they come and go. */
+/** Shows the cluster's nodes with their roles and log sizes, and the membership changes. */
 @Route("nodes")
 @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
 public class NodesView extends Screen {
@@ -42,7 +42,7 @@ public class NodesView extends Screen {
     private final Div table = new Div();
     private final Div orders = new Div();
 
-    /** What the parts of this screen share. */
+    /** Dependencies shared by this view's components. */
     record Shared(Nodes nodes, Reassurance reassurance, Refusals refusals, People people, OfficeTime time) {}
 
     public NodesView(
@@ -95,7 +95,7 @@ public class NodesView extends Screen {
                         : t("nodes.version", version.inForce()));
     }
 
-    /** What has not changed stays: somebody may be typing there. */
+    /** Leaves unchanged items in place, because the user may be typing in one. */
     private void showOrders(List<Nodes.Order> now) {
         Map<String, OrderItem> shown = orders.getChildren()
                 .filter(OrderItem.class::isInstance)

@@ -16,7 +16,7 @@ import org.chancery.engine.Nodes;
 import org.chancery.ledger.NodeRole;
 import org.chancery.ledger.Roster;
 
-/** A new order: the line of a node that comes or has a new key, a node that goes, or both; or a role, or an upgrade. */
+/** A form for proposing a membership change: add or rekey a node, remove one, or both; or change a role, or upgrade. */
 class OrderForm extends Div {
 
     private static final long serialVersionUID = 1;

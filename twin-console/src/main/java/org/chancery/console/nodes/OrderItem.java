@@ -12,7 +12,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Nodes;
 
-/** One order: its lines, who gave it, and the decision, if it is this person's to take. */
+/** Shows one membership change with its proposer, and lets the user decide on it if permitted. */
 class OrderItem extends Div {
 
     private static final long serialVersionUID = 1;

@@ -1,2 +1,2 @@
-/** The cluster's nodes: how they are, and what two administrators order of them. */
+/** Views of the cluster's nodes and of membership changes, which need two administrators. */
 package org.chancery.console.nodes;

@@ -15,7 +15,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Notices;
 import org.chancery.engine.Notices.Contact;
 
-/** Where one channel reaches the applicant. They are written to in the language in which they give the address. */
+/** Edits the applicant's address for one channel. Messages use the language in which the address was entered. */
 class ContactForm extends Section {
 
     private static final long serialVersionUID = 1;
@@ -97,6 +97,6 @@ class ContactForm extends Section {
         } catch (EngineException refusal) {
             outcome.add(refusals.notice(refusal, getLocale()));
         }
-        outcome.getElement().callJsFunction("focus"); // the button that had it may be gone
+        outcome.getElement().callJsFunction("focus"); // the focused button may have been removed
     }
 }

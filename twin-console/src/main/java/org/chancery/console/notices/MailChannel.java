@@ -29,14 +29,14 @@ import org.chancery.engine.Notices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Notices as plain-text e-mail over SMTP (RFC 5321), each on a connection of its own. Thread-safe. */
+/** Sends notifications as plain-text e-mail over SMTP (RFC 5321), with one connection each. Thread-safe. */
 public final class MailChannel implements NoticeChannel {
 
     public static final String NAME = "mail";
 
     private static final Logger LOG = LoggerFactory.getLogger(MailChannel.class);
 
-    /** RFC 4954. Many servers say it only when they hear the recipient, whose fault it is not. */
+    /** RFC 4954. Many servers send this only in reply to the recipient, although the recipient is not at fault. */
     private static final int SIGN_IN_FIRST = 530;
 
     private final MailSettings settings;
@@ -44,7 +44,7 @@ public final class MailChannel implements NoticeChannel {
     private final MailWriter writer;
     private final Optional<String> password;
 
-    /** Asks no server yet. */
+    /** Does not contact the server. */
     public MailChannel(MailSettings settings, NoticeWords words) {
         this.settings = settings;
         this.words = words;
@@ -105,22 +105,22 @@ public final class MailChannel implements NoticeChannel {
         return writer.write(notice.id(), letter.to().address(), notice.at(), locale, subject, text);
     }
 
-    /** One connection, which knows how far it came. */
+    /** One SMTP connection, which tracks how far the delivery got. */
     private final class Conversation extends AuthenticatingSMTPClient {
 
         private final int millis = Math.toIntExact(settings.timeout().toMillis());
 
-        /** Beneath TLS: closing it ends a write that hangs. */
+        /** The socket beneath TLS; closing it aborts a blocked write. */
         private Socket plain;
 
-        /** A log-in or sender that is refused is the operator's to mend, and waited for. */
+        /** A rejected login or sender is a configuration error for the operator to fix, so delivery is retried. */
         private boolean senderTaken;
 
         private boolean textBegun;
 
         private Conversation() throws GeneralSecurityException {
             super(settings.security() == Security.TLS, SSLContext.getDefault());
-            setEndpointCheckingEnabled(true); // or any trusted certificate would do, whatever its name
+            setEndpointCheckingEnabled(true); // otherwise any trusted certificate would be accepted, regardless of its name
             setConnectTimeout(millis);
             setDefaultTimeout(millis);
         }
@@ -128,7 +128,7 @@ public final class MailChannel implements NoticeChannel {
         @Override
         protected void _connectAction_() throws IOException {
             plain = _socket_;
-            plain.setSoTimeout(millis); // before the handshake
+            plain.setSoTimeout(millis); // must be set before the handshake
             super._connectAction_();
         }
 
@@ -160,7 +160,7 @@ public final class MailChannel implements NoticeChannel {
             return elogin(name) || login(name);
         }
 
-        /** Or, for want of one, the address as RFC 5321, 4.1.3 writes it. */
+        /** Returns the local host name or, failing that, an address literal (RFC 5321, 4.1.3). */
         private String ownName() {
             try {
                 InetAddress host = InetAddress.getLocalHost();
@@ -176,7 +176,7 @@ public final class MailChannel implements NoticeChannel {
             return (host instanceof Inet6Address ? "[IPv6:" : "[") + address + "]";
         }
 
-        /** In a way that the answer to the greeting offers; a server that offers none is told no password. */
+        /** Authenticates with a mechanism that the server advertises. If there is none, no password is sent. */
         private boolean signIn() throws IOException, GeneralSecurityException {
             List<String> ways = new ArrayList<>();
             for (String line : getReplyStrings()) {
@@ -191,7 +191,7 @@ public final class MailChannel implements NoticeChannel {
             if (ways.contains("LOGIN")) {
                 return auth(AUTH_METHOD.LOGIN, settings.user(), password.get());
             }
-            // With the initial response of RFC 4954, which auth() does not send.
+            // Send the initial response of RFC 4954, which auth() omits.
             byte[] both = ("\0" + settings.user() + "\0" + password.get()).getBytes(StandardCharsets.UTF_8);
             String response = Base64.getEncoder().encodeToString(both);
             return ways.contains("PLAIN") && SMTPReply.isPositiveCompletion(sendCommand("AUTH PLAIN", response));
@@ -204,12 +204,12 @@ public final class MailChannel implements NoticeChannel {
             }
             textBegun = true;
             CompletableFuture<Void> written = new CompletableFuture<>();
-            if (millis > 0) { // a socket's own time-out is for reading only
+            if (millis > 0) { // the socket timeout applies only to reads
                 written.orTimeout(millis, TimeUnit.MILLISECONDS).exceptionally(late -> cut());
             }
             try {
                 out.write(mail);
-                out.close(); // the final dot, which must not follow half a text
+                out.close(); // sends the final dot, so it must not run after a partial write
             } finally {
                 written.complete(null);
             }
@@ -221,26 +221,28 @@ public final class MailChannel implements NoticeChannel {
             return null;
         }
 
-        /** Waits for no answer. */
+        /** Sends QUIT without waiting for the reply. */
         private void leave() {
             try {
                 setSoTimeout(1);
                 quit();
                 disconnect();
             } catch (IOException ignored) {
-                // a failed goodbye takes nothing back
+                // a failed QUIT does not undo the delivery
             }
         }
 
-        /** Once the text is on its way, only the server's own no says that it was not taken (RFC 1047). */
+        /**
+         * Once the data transfer has started, only an explicit rejection proves that it was not accepted (RFC 1047).
+         */
         private Outcome failed(String how) {
-            int reply = getReplyCode(); // the last that was heard
+            int reply = getReplyCode(); // the last reply received
             Outcome outcome = switch (reply / 100) {
                 case 5 -> senderTaken && reply != SIGN_IN_FIRST ? Outcome.REFUSED : Outcome.NOT_NOW;
                 case 4 -> Outcome.NOT_NOW;
                 default -> textBegun ? Outcome.UNKNOWN : Outcome.NOT_NOW;
             };
-            // What a server says quotes the address.
+            // Log only the code: the reply text may contain the address.
             LOG.warn("Failed to deliver a notification to {}: {}, {}, last reply {}", settings.host(), outcome, how, reply);
             return outcome;
         }

@@ -11,16 +11,16 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The mail server through which notices are sent, under {@code chancery.mail.*}; alike on all nodes.
+ * Mail server settings for notifications, under {@code chancery.mail.*}. They must be the same on all nodes.
  *
- * @param host its name, which its certificate must bear; no mail is sent if it is empty, which is the default
+ * @param host the server's name, which must match its certificate; if empty (the default), no mail is sent
  * @param port default 587
  * @param security default {@code starttls}
- * @param user under which this node signs in there; default none
+ * @param user the SMTP user name; default none
  * @param passwordFile file whose first line is that user's password
- * @param from the sender's address, with a name if wanted; its domain ends each Message-ID
- * @param console the address at which applicants reach the console, for links; default none
- * @param timeout for connecting, and for each answer; default 20 s
+ * @param from the sender's address, optionally with a name; its domain is used in each Message-ID
+ * @param console the console's public URL, for links; default none
+ * @param timeout timeout for connecting and for each reply; default 20 s
  */
 @ConfigurationProperties("chancery.mail")
 public record MailSettings(
@@ -45,17 +45,17 @@ public record MailSettings(
         }
     }
 
-    /** How the way to the server is kept private. */
+    /** The encryption of the connection to the server. */
     public enum Security {
-        /** RFC 3207; a server that does not offer it gets nothing. */
+        /** RFC 3207; nothing is sent to a server that does not support it. */
         STARTTLS,
-        /** From the first byte, RFC 8314. */
+        /** Implicit TLS (RFC 8314). */
         TLS,
         /** For a relay on the same machine. */
         NONE
     }
 
-    /** @throws UncheckedIOException if its file cannot be read */
+    /** @throws UncheckedIOException if the password file cannot be read */
     Optional<String> password() {
         if (passwordFile.isEmpty()) {
             return Optional.empty();

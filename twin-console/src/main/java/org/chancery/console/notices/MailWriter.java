@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Writes one sender's plain-text messages (RFC 5322), in ASCII. Nothing it is given can begin a header. */
+/** Writes plain-text messages (RFC 5322) from one sender, in ASCII. Safe against header injection. */
 final class MailWriter {
 
     private static final String CRLF = "\r\n";
@@ -26,7 +26,7 @@ final class MailWriter {
     /** RFC 5321, 4.5.3.1.3. */
     private static final int LONGEST_ADDRESS = 254;
 
-    /** So many keep an encoded word, with the header's name before it, within RFC 2047's 76 characters. */
+    /** Fits an encoded word and the header name within the 76 characters allowed by RFC 2047. */
     private static final int BYTES_IN_A_WORD = 39;
 
     private final String sender;
@@ -48,7 +48,7 @@ final class MailWriter {
         }
     }
 
-    /** One mailbox in a domain with a dot, and nothing else: no name, no list, no line of another header. */
+    /** Accepts exactly one mailbox whose domain has a dot, with no display name, list or line break. */
     static boolean isRecipient(String address) {
         return isMailbox(address) && address.lastIndexOf('.') > address.indexOf('@');
     }
@@ -57,14 +57,14 @@ final class MailWriter {
         return address.length() <= LONGEST_ADDRESS && MAILBOX.matcher(address).matches();
     }
 
-    /** The address alone. */
+    /** Returns the sender's address without the name. */
     String sender() {
         return sender;
     }
 
     /**
-     * @param id with the sender's domain, the Message-ID
-     * @throws IllegalArgumentException if id or recipient cannot stand in a header
+     * @param id forms the Message-ID together with the sender's domain
+     * @throws IllegalArgumentException if the id or recipient is not valid in a header
      */
     String write(String id, String to, Instant at, Locale language, String subject, String text) {
         if (!ID.matcher(id).matches() || !isRecipient(to)) {
@@ -81,7 +81,7 @@ final class MailWriter {
                 "Content-Type: text/plain; charset=UTF-8",
                 "Content-Transfer-Encoding: base64",
                 "Content-Language: " + language.toLanguageTag(),
-                "Auto-Submitted: auto-generated", // RFC 3834: no absence note answers it
+                "Auto-Submitted: auto-generated", // RFC 3834: suppresses out-of-office replies
                 "",
                 Base64.getMimeEncoder().encodeToString(body));
         return String.join(CRLF, lines) + CRLF;
@@ -95,7 +95,7 @@ final class MailWriter {
         return phrase + CRLF + " <" + sender + ">";
     }
 
-    /** RFC 2047: a word on each line, and no character divided between two. */
+    /** Encodes text as RFC 2047 words, one per line, without splitting a character. */
     private static String encoded(String text) {
         List<String> words = new ArrayList<>();
         String word = "";

@@ -11,20 +11,20 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Notices.Kind;
 import org.chancery.engine.Notices.Notice;
 
-/** Puts a notice into words, the same for the screen and for every channel. */
+/** Formats notifications, with the same wording on screen and in every channel. */
 public record NoticeWords(Texts texts, OfficeTime time) {
 
-    /** What happened, in a line. */
+    /** Returns a one-line summary of the event. */
     public String title(Notice notice, Locale locale) {
         String status = texts.getTranslation("status." + notice.status(), locale);
         return texts.getTranslation("notification." + notice.kind(), locale, status);
     }
 
     /**
-     * What is next, and by when.
+     * Describes the next step and its deadline.
      *
-     * @param own the texts of the case's model: {@code notice.KIND} stands in for the general words, and {@code
-     *     status.STATUS}, such as the legal remedy against a refusal, is added when a status is new
+     * @param own the texts of the case's model: {@code notice.KIND} replaces the default text, and
+     *     {@code status.STATUS}, such as the legal remedy against a refusal, is added when the status changes
      */
     public List<String> sentences(Notice notice, Map<String, String> own, Locale locale) {
         List<String> sentences = new ArrayList<>();

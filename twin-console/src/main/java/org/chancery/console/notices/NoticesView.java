@@ -31,7 +31,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.engine.Notices;
 import org.chancery.engine.Shards;
 
-/** What an applicant was told, newest first, and where else it is sent. The address holds how many are shown. */
+/** Lists an applicant's notifications, newest first, and their delivery channels. The list size is in the URL. */
 @Route("notices")
 @RolesAllowed("APPLICANT")
 public class NoticesView extends Screen implements BeforeEnterObserver {
@@ -80,7 +80,7 @@ public class NoticesView extends Screen implements BeforeEnterObserver {
 
     private void show() {
         unread.setText(t("notices.unread", notices.unread(SignedIn.actor())));
-        // one more than shown tells whether there are older ones
+        // fetch one extra row to detect older notifications
         List<Notices.Notice> found = notices.list(SignedIn.actor(), wanted + 1);
         if (found.equals(shown)) {
             return;
@@ -135,13 +135,13 @@ public class NoticesView extends Screen implements BeforeEnterObserver {
                 .collect(Collectors.toSet());
     }
 
-    /** Only what is on the screen: what comes this moment stays unread. */
+    /** Marks only the displayed notifications, so that one arriving concurrently stays unread. */
     private void markRead() {
         problem.removeAll();
         try {
             notices.markRead(SignedIn.actor(), unreadShown());
             show();
-            unread.getElement().callJsFunction("focus"); // the button is gone
+            unread.getElement().callJsFunction("focus"); // the button is now hidden
         } catch (EngineException refusal) {
             problem.add(refusals.notice(refusal, getLocale()));
         }

@@ -1,2 +1,2 @@
-/** What applicants are told: on a screen, and by e-mail. */
+/** Notifications for applicants, on screen and by e-mail. */
 package org.chancery.console.notices;

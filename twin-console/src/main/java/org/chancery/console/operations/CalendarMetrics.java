@@ -14,7 +14,7 @@ import org.chancery.engine.Counting;
 import org.chancery.engine.EngineConfig;
 import org.springframework.stereotype.Component;
 
-/** How long the holiday calendars last: a node that runs for a year reads no warning at its start. */
+/** Reports the days covered by the holiday calendars, since a long-running node never logs the start-up warning. */
 @Component
 public class CalendarMetrics implements MeterBinder {
 

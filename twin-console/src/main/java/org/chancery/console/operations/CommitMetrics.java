@@ -11,7 +11,7 @@ import org.chancery.engine.CommitTime;
 import org.chancery.engine.Engine;
 import org.springframework.stereotype.Component;
 
-/** How long transactions take at the gate, and why it refuses them. */
+/** Metrics on commit latency at the commit gate and on the reasons for rejections. */
 @Component
 class CommitMetrics implements MeterBinder {
 
@@ -20,7 +20,7 @@ class CommitMetrics implements MeterBinder {
             .mapToObj(Duration::ofMillis)
             .toArray(Duration[]::new);
 
-    /** Counted from zero on, so that the first refusal is an increase. */
+    /** Registered at zero, so that the first rejection appears as an increase. */
     private static final List<String> REASONS = List.of(
             "no-quorum", "not-current", "disk-full", "diverged", "unknown-outcome", "record-too-large", "failed");
 

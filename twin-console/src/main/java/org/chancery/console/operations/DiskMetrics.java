@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.chancery.ledger.DiskSpace;
 import org.springframework.stereotype.Component;
 
-/** What is left of the node's disk, which all shards share. */
+/** Metrics on the node's free disk space, which all shards share. */
 @Component
 public class DiskMetrics implements MeterBinder {
 

@@ -8,8 +8,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
- * Whether a log-only node does its part. If so its status is {@code LOG_ONLY}, which takes nothing from its health as a
- * whole, and tells whoever asks for its readiness to send nobody.
+ * Reports the health of a log-only node. A healthy one has the status {@code LOG_ONLY}, which does not lower its
+ * overall health but makes readiness probes route no users to it.
  */
 public final class LogOnlyHealthIndicator implements HealthIndicator {
 

@@ -9,8 +9,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Whether people should be sent to this node: whether it can serve reads, and writes itself or through the leader. A full
- * disk that no other node can make up for leaves the reads, so it is no reason to send people away.
+ * Reports readiness: whether this node can serve reads, and writes either itself or through the leader. If the disk is
+ * full and no other node can take over, reads still work, so the node stays ready.
  */
 @Component
 class NodeHealthIndicator implements HealthIndicator {
@@ -37,7 +37,7 @@ class NodeHealthIndicator implements HealthIndicator {
     private boolean serves(Availability now) {
         return switch (now) {
             case OPEN, NO_PERSON_KEYS, STANDBY -> true;
-            case DISK_FULL -> engine.ledger().status().quorum(); // otherwise its voter stands aside
+            case DISK_FULL -> engine.ledger().status().quorum(); // otherwise its voter has stepped aside
             case CATCHING_UP, NO_DATABASE, NO_QUORUM, DIVERGED -> false;
         };
     }

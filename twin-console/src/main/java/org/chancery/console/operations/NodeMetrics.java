@@ -14,12 +14,12 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Workload;
 
-/** Where a node stands in one shard: its part in the group, how far it is, and what there is to do. */
+/** A node's metrics for one shard: its role, its replication progress and its workload. */
 class NodeMetrics implements MeterBinder {
 
     private static final Set<Availability> EXECUTES = EnumSet.of(Availability.OPEN, Availability.NO_PERSON_KEYS);
 
-    /** One count serves all figures of a scrape. */
+    /** One workload query serves all metrics of a scrape. */
     private static final long COUNT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Engine engine;
@@ -125,7 +125,7 @@ class NodeMetrics implements MeterBinder {
         return holds ? 1 : 0;
     }
 
-    /** No number if the database does not answer; that is remembered too, or each figure would wait for it. */
+    /** Returns NaN if the database is unavailable. Failures are cached too, or each metric would wait for it. */
     private synchronized double counted(ToDoubleFunction<Workload> figure) {
         long now = System.nanoTime();
         if (workload == null || now - countedAt > COUNT_NANOS) {

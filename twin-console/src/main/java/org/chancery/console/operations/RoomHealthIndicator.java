@@ -7,7 +7,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Whether the disk has room for what is new. */
+/** Reports whether there is enough free disk space for writes. */
 @Component
 public class RoomHealthIndicator implements HealthIndicator {
 

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /**
- * Gives each shard its figures as soon as it runs here. Those of a further shard have the label {@code shard}; the main
- * one's have none, so that its series go on when the first shard is added.
+ * Registers each shard's metrics once it runs on this node. Additional shards have the label {@code shard}; the main
+ * shard has none, so that its series continue when the first shard is added.
  */
 @Component
 class ShardMetrics implements MeterBinder, AutoCloseable {
@@ -60,7 +60,7 @@ class ShardMetrics implements MeterBinder, AutoCloseable {
             new NodeMetrics(engine, label).bindTo(registry);
             new WitnessMetrics(engine, label, clock).bindTo(registry);
             bound.add(shard.name());
-        } catch (LedgerException away) { // the next round must take place
+        } catch (LedgerException away) { // an exception would cancel later runs
             LOG.debug("Witness metrics for shard {} are not available yet", shard.name(), away);
         }
     }

@@ -8,8 +8,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
 /**
- * Whether the cases of all further shards go on. It is no part of readiness: a shard that is in trouble on every node
- * would have people sent away from all of them, though the other shards work.
+ * Reports whether all additional shards accept writes. It is not part of readiness: one shard failing on every node
+ * would otherwise take all nodes out of service, although the other shards work.
  */
 @Component
 class ShardsHealthIndicator implements HealthIndicator {

@@ -18,8 +18,8 @@ import org.chancery.ledger.WitnessStatus;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How far behind the ledger each witness is, in entries and in time, with its signature and with its judgement; and what it
- * found. Which witnesses there are is read at the shard's start, as the node itself does.
+ * Metrics on each witness's findings and on its cosigning and conformance lag, in entries and in seconds. As in the
+ * node itself, the list of witnesses is read when the shard starts.
  */
 class WitnessMetrics implements MeterBinder {
 
@@ -91,13 +91,13 @@ class WitnessMetrics implements MeterBinder {
                 .orElseThrow();
     }
 
-    /** It signs them with a key of its own, named {@code WITNESS/lawfulness}. */
+    /** A witness signs its statements with a separate key named {@code WITNESS/lawfulness}. */
     private Stream<Lawfulness> statements(String witness) {
         return ledger.witnesses().lawfulness().stream()
                 .filter(said -> said.witness().startsWith(witness + "/"));
     }
 
-    /** Entries of which it has stated what is lawful; none if it has stated nothing. */
+    /** Returns the number of entries covered by the witness's conformance statement, or 0 if there is none. */
     private long judged(String witness) {
         return statements(witness)
                 .map(Lawfulness::head)
@@ -115,7 +115,7 @@ class WitnessMetrics implements MeterBinder {
                 .orElse(0);
     }
 
-    /** Seconds since the entry was made, by its own time; 0 if there is none yet. */
+    /** Returns the seconds since the entry's timestamp, or 0 if the entry does not exist yet. */
     private double age(long entry) {
         if (entry >= size()) {
             return 0;

@@ -1,6 +1,6 @@
 /**
- * What an operator's tools read of a node: its health, and its figures for Prometheus. Each family of figures is a {@link
- * io.micrometer.core.instrument.binder.MeterBinder} bean of this package, which Boot binds by itself, and a line in the
- * table of OPERATING.md ('Watch it'); a test compares the two.
+ * Health indicators and Prometheus metrics. Each metric family is a
+ * {@link io.micrometer.core.instrument.binder.MeterBinder} bean in this package, which Spring Boot binds automatically,
+ * and has a row in the table in OPERATING.md ('Watch it'); a test compares the two.
  */
 package org.chancery.console.operations;

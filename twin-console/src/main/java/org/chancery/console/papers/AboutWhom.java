@@ -9,7 +9,7 @@ import org.chancery.console.shell.ModelTexts;
 import org.chancery.console.shell.Ticks;
 import org.chancery.engine.Papers.Party;
 
-/** Where an author says whom a paper is about, and so with whom it is erased. */
+/** Lets an author select the data subjects of a document or comment, whose erasure also erases it. */
 class AboutWhom extends Div {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ class AboutWhom extends Div {
     private transient List<Party> parties = List.of();
     private Ticks ticks;
 
-    /** @param hint says what it means to tick nobody */
+    /** @param hint explains the meaning of an empty selection */
     AboutWhom(String question, String hint) {
         this.question = question;
         this.hint = hint;
@@ -34,7 +34,7 @@ class AboutWhom extends Div {
         }
     }
 
-    /** The next paper is asked about anew. */
+    /** Clears the selection for the next document or comment. */
     final void clear() {
         Map<String, String> words = parties.stream().collect(Collectors.toMap(Party::id, this::words));
         List<String> ids = parties.stream().map(Party::id).toList();
@@ -48,7 +48,7 @@ class AboutWhom extends Div {
         return Set.copyOf(ticks.ticked());
     }
 
-    /** Whom a paper that is kept is about, in a line. */
+    /** Describes a stored document's data subjects in one line. */
     String told(List<Party> about) {
         boolean all = parties.size() > 2
                 && parties.stream()

@@ -14,13 +14,13 @@ import org.chancery.console.access.Accounts;
 import org.chancery.console.access.People;
 import org.chancery.engine.Actor;
 
-/** Whom a comment can mention: clerks, by {@code @} and the name with which they sign in. */
+/** Resolves mentions in comments: {@code @} followed by a clerk's user name. */
 record Colleagues(Accounts accounts, People people) {
 
-    /** Not within a word, so that an e-mail address mentions nobody. */
+    /** Does not match inside a word, so that e-mail addresses are not mentions. */
     private static final Pattern MENTION = Pattern.compile("(?<![\\w.])@(\\w(?:[\\w.@-]*\\w)?)");
 
-    /** The other clerks of somebody's organisation. */
+    /** Returns the other clerks in the actor's organisation. */
     List<Account> of(Actor actor) {
         return accounts.all().stream()
                 .filter(account -> account.actor().is(Actor.Role.CLERK))
@@ -38,7 +38,7 @@ record Colleagues(Accounts accounts, People people) {
                 .toList();
     }
 
-    /** A comment's text, with the names of those whom it mentions. */
+    /** Renders a comment, replacing mentions with display names. */
     Paragraph shown(String text, Locale locale) {
         Paragraph shown = new Paragraph();
         shown.addClassName("comment-text");

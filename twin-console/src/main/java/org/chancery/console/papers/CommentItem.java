@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.Span;
 import org.chancery.engine.Papers.Comment;
 import org.chancery.engine.Papers.State;
 
-/** One comment: who wrote what and when, and whether it is news to the reader. */
+/** Shows one comment with its author, time and unread status. */
 class CommentItem extends ListItem {
 
     private static final long serialVersionUID = 1;

@@ -21,7 +21,7 @@ import org.chancery.engine.Papers.Comment;
 import org.chancery.engine.Papers.Party;
 import org.chancery.engine.Papers.State;
 
-/** The comments of a case, oldest first, and the field for the next one. */
+/** Lists a case's comments, oldest first, with a field for adding one. */
 class CommentList extends Div {
 
     private static final long serialVersionUID = 1;

@@ -14,11 +14,11 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A document's content. Strangers wrote it: so it is served as just the type that it was found to be, and runs nothing. */
+/** Serves a document's content. It is untrusted, so it is served only as its detected type, with scripts disabled. */
 @RestController
 class DocumentDownload {
 
-    /** What browsers show by themselves; all else is saved. */
+    /** Types that browsers display inline; all others are downloaded. */
     private static final Set<Type> SHOWN = Set.of(Type.PDF, Type.JPEG, Type.PNG);
 
     private static final String NOTHING = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
@@ -47,7 +47,7 @@ class DocumentDownload {
         response.setHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         response.setHeader("X-Content-Type-Options", "nosniff");
         response.setHeader("Cross-Origin-Resource-Policy", "same-origin");
-        // Some browsers take their PDF viewer for a plug-in, and start none in a sandbox.
+        // Some browsers treat their PDF viewer as a plug-in, which a sandbox would block.
         response.setHeader(
                 "Content-Security-Policy",
                 NOTHING + (content.type() == Type.PDF ? "; object-src 'self'" : "; sandbox"));

@@ -17,7 +17,7 @@ import org.chancery.engine.Papers.Document;
 import org.chancery.engine.Papers.Party;
 import org.chancery.engine.Papers.State;
 
-/** A case's documents, each one click from being open, and the way to add one. */
+/** Lists a case's documents as links, with an upload field. */
 class DocumentList extends Div {
 
     private static final long serialVersionUID = 1;
@@ -49,7 +49,7 @@ class DocumentList extends Div {
         add(list, outcome, upload);
     }
 
-    /** @param open whether the reader may add and withdraw */
+    /** @param open whether the user may add and withdraw documents */
     void show(List<Document> documents, boolean open, List<Party> parties) {
         Optional<Shown> now = Optional.of(new Shown(documents, open, parties));
         if (now.equals(shown)) {

@@ -26,7 +26,7 @@ import org.chancery.engine.Papers;
 import org.chancery.engine.Papers.Type;
 import org.springframework.http.HttpStatus;
 
-/** The browser's own file field and a button; {@code papers.js} sends the file to an address of this element. */
+/** A native file input with a button. {@code papers.js} posts the file to this element's URL. */
 @Tag("chancery-upload")
 class DocumentUpload extends Component implements HasComponents {
 
@@ -34,7 +34,7 @@ class DocumentUpload extends Component implements HasComponents {
 
     private static final String ID = "document-file";
 
-    /** @param told of each file whether it was refused; within the screen's own thread */
+    /** @param told called on the UI thread for each file, with the error if it was rejected */
     DocumentUpload(Papers papers, String number, AboutWhom whom, Consumer<Optional<EngineException>> told) {
         DocumentRules rules = papers.rules();
         List<Type> types = rules.types().stream().sorted().toList();
@@ -68,17 +68,17 @@ class DocumentUpload extends Component implements HasComponents {
                 .setAttribute("data-to", receiver(papers, number, told));
     }
 
-    /** Its address is this session's alone, and answers only while the element is shown. */
+    /** The handler's URL is private to the session and works only while the element is displayed. */
     private ElementRequestHandler receiver(Papers papers, String number, Consumer<Optional<EngineException>> told) {
         return (request, response, session, owner) -> {
             if (!request.getMethod().equals("POST")) {
                 response.setStatus(HttpStatus.METHOD_NOT_ALLOWED.value());
                 return;
             }
-            // never more, whatever length was announced; one byte too many is enough for the engine to refuse it
+            // ignore the declared length; one byte over the limit is enough for the engine to reject it
             byte[] content = request.getInputStream().readNBytes(papers.rules().largest() + 1);
             String name = header(request, "X-Filename");
-            // the ticks come with the file: the page's own word of the last one may still be on its way
+            // the selection is sent with the file, as the latest checkbox update may not have arrived
             Set<String> about = header(request, "X-About").lines().collect(Collectors.toSet());
             Optional<EngineException> refusal =
                     Outcome.refusalOf(() -> papers.attachAbout(SignedIn.actor(), number, name, content, about));

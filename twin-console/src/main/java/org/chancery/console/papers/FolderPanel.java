@@ -9,7 +9,7 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Papers.Folder;
 
-/** The papers of one case. Only lists that have changed are drawn anew: what is being typed or chosen stays. */
+/** Shows a case's documents and comments. Only changed lists are redrawn, which preserves the user's input. */
 class FolderPanel extends Div {
 
     private static final long serialVersionUID = 1;
@@ -41,7 +41,7 @@ class FolderPanel extends Div {
         with.live.refresh(this, this::show);
     }
 
-    /** Papers that cannot be read now take no form down with them. */
+    /** Shows read errors inline, so that they do not break the adjacent form. */
     private void show() {
         try {
             show(with.papers().folder(SignedIn.actor(), number));

@@ -14,7 +14,7 @@ import org.chancery.console.shell.Texts;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Papers;
 
-/** Makes the panels of a case's papers, with what they need from the rest of the console. */
+/** Creates case document panels and holds their dependencies. */
 public final class Folders {
 
     final Refusals refusals;
@@ -43,9 +43,9 @@ public final class Folders {
     }
 
     /**
-     * A case's documents and, for those who work on it, internal status and comments; they keep themselves current.
+     * Creates a self-refreshing panel with a case's documents and, for its staff, the internal status and comments.
      *
-     * @param heading makes a heading of the level that fits the page
+     * @param heading creates a heading of the appropriate level
      */
     public Component panel(String caseNumber, Function<String, Component> heading) {
         return new FolderPanel(this, caseNumber, heading);
@@ -55,7 +55,7 @@ public final class Folders {
         return engine.workplace().papers();
     }
 
-    /** Who did something, for whom and when. */
+    /** Returns a line with the person, their organisation and the time. */
     Span byline(String person, String organisation, Instant at, Locale locale) {
         String name = people.name(person, locale).orElseGet(() -> texts.getTranslation(people.unnamed(person), locale));
         String who = texts.find("org." + organisation, locale)

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.chancery.console.access.SignedIn;
 import org.chancery.engine.Papers.InternalStatus;
 
-/** How the reader's office stands with a case, and the way to change that. */
+/** Shows and changes a case's internal status in the user's organisation. */
 class InternalStatusForm extends Div {
 
     private static final long serialVersionUID = 1;

@@ -19,7 +19,7 @@ import org.chancery.engine.Papers;
 import org.chancery.engine.Papers.Mention;
 import org.chancery.engine.Shards;
 
-/** The comments in which colleagues mentioned the reader, unread ones first. */
+/** Lists the comments that mention the user, unread ones first. */
 @Route("mentions")
 @RolesAllowed("CLERK")
 public class MentionsView extends Screen {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.chancery.console.shell.Refusals;
 import org.chancery.engine.EngineException;
 
-/** What became of the last thing that was done in a part of the page; it is read aloud. */
+/** Shows the result of the last action in a section of the page, and announces it to screen readers. */
 class Outcome extends Div {
 
     private static final long serialVersionUID = 1;
@@ -23,7 +23,7 @@ class Outcome extends Div {
         add(done, problem);
     }
 
-    /** Does something that has to be recorded; empty if it was done. Needs no lock on the page. */
+    /** Runs a command and returns its error, or empty on success. Does not need the UI lock. */
     static Optional<EngineException> refusalOf(Runnable act) {
         try {
             act.run();
@@ -33,12 +33,12 @@ class Outcome extends Div {
         }
     }
 
-    /** @return whether it was done */
+    /** @return whether the action succeeded */
     boolean of(Runnable act, String said) {
         return tell(refusalOf(act), said);
     }
 
-    /** For an act whose button goes with it: the focus would be lost. */
+    /** Runs an action that removes its own button, then takes the focus, which would otherwise be lost. */
     void instead(Runnable act, String said) {
         of(act, said);
         getElement().callJsFunction("focus");

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.chancery.console.shell.Choice;
 
-/** A choice and the button that acts on it: the arrow keys go through a list without doing anything. */
+/** A select with a separate button, so that browsing the options with the arrow keys triggers nothing. */
 class Selection extends Div {
 
     private static final long serialVersionUID = 1;
 
     private final Choice choice;
 
-    /** @param options what is shown for each value, in their order */
+    /** @param options labels by value, in display order */
     Selection(String id, String label, Map<String, String> options, String button, Consumer<String> act) {
         addClassNames("ground-field", "selection");
         NativeLabel name = new NativeLabel(label);

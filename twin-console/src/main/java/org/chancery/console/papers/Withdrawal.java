@@ -3,12 +3,12 @@ package org.chancery.console.papers;
 import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.NativeDetails;
 
-/** Withdraws something after asking once: it cannot be brought back. */
+/** Asks for confirmation before withdrawing an item, which cannot be undone. */
 class Withdrawal extends NativeDetails {
 
     private static final long serialVersionUID = 1;
 
-    /** @param what its name, for those who hear the page */
+    /** @param what the item's name, for screen readers */
     Withdrawal(String what, Runnable withdraw) {
         addClassName("withdrawal");
         setSummaryText(getTranslation("papers.withdraw"));

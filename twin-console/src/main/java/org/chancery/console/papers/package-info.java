@@ -1,2 +1,2 @@
-/** A case's documents, comments and internal status, and where somebody was mentioned. */
+/** Views of a case's documents, comments and internal status, and of a user's mentions. */
 package org.chancery.console.papers;

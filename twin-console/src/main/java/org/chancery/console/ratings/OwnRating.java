@@ -20,7 +20,7 @@ import org.chancery.engine.Ratings;
 import org.chancery.engine.Ratings.Grade;
 import org.chancery.engine.Ratings.Rating;
 
-/** An applicant's part of the page of a case that has ended: rate it, or see what became of the rating. */
+/** The section of an ended case's page in which the applicant rates it or sees the rating's outcome. */
 public class OwnRating extends Section {
 
     private static final long serialVersionUID = 1;
@@ -44,9 +44,9 @@ public class OwnRating extends Section {
     }
 
     /**
-     * What is being typed is left alone.
+     * Updates the panel without disturbing typed input.
      *
-     * @param present whether the case is shown as it stands now
+     * @param present whether the case's current state is shown
      */
     public void show(Cases.Summary summary, boolean present) {
         Actor actor = SignedIn.actor();

@@ -25,7 +25,7 @@ import org.chancery.engine.Ratings.Count;
 import org.chancery.engine.Ratings.Exclusion;
 import org.chancery.engine.Ratings.Grade;
 
-/** The public count of ratings. It is read once, when the page is asked for: nobody is shown a rating as it comes. */
+/** Shows the public rating statistics. They are read once per page load, so that no rating is seen as it arrives. */
 @Route(value = "ratings", layout = PublicLayout.class)
 @AnonymousAllowed
 public class RatingsView extends Screen {
@@ -98,7 +98,7 @@ public class RatingsView extends Screen {
         return facts;
     }
 
-    /** Rounded down, so that 100 % means all. */
+    /** Rounds down, so that 100 % means all. */
     private static String percent(long part, long whole) {
         return part * 100 / whole + "%";
     }

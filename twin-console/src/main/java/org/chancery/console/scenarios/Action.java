@@ -4,7 +4,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 
-/** A button of these screens. */
+/** A button in the scenario views. */
 final class Action extends NativeButton {
 
     private static final long serialVersionUID = 1;
@@ -20,7 +20,7 @@ final class Action extends NativeButton {
         return this;
     }
 
-    /** Side by side, as far as there is room. */
+    /** Lays out components in a row that wraps. */
     static Div row(Component... parts) {
         Div row = new Div(parts);
         row.addClassName("scenario-actions");

@@ -6,14 +6,14 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.engine.EngineException;
 
-/** Work that takes seconds, done beside the page. */
+/** Runs slow work in the background and delivers the result to the UI. */
 final class Beside {
 
     private Beside() {}
 
     /**
-     * @param work runs on a thread that knows neither page nor person
-     * @param done like {@code refused}, is called in the page's thread, unless the page is gone
+     * @param work runs on a thread with no UI or security context
+     * @param done called on the UI thread unless the page has closed, as is the error callback
      */
     static <T> void run(Supplier<T> work, Consumer<T> done, Consumer<EngineException> refused) {
         UI page = UI.getCurrent();
@@ -29,7 +29,7 @@ final class Beside {
         });
     }
 
-    /** @return whether the page is still there */
+    /** @return whether the UI is still attached */
     static boolean tell(UI page, Runnable showing) {
         try {
             page.access(showing::run);

@@ -26,7 +26,7 @@ import org.chancery.engine.Scenarios;
 import org.chancery.engine.Scenarios.Coverage;
 import org.chancery.engine.Scenarios.Report;
 
-/** What the scenarios of a report reached, on each diagram and each decision table: of all together, or of one. */
+/** Shows the coverage of all scenarios, or of one, on each diagram and decision table. */
 final class CoveragePanel extends Section {
 
     private static final long serialVersionUID = 1;
@@ -36,7 +36,7 @@ final class CoveragePanel extends Section {
     private final transient Map<String, String> texts;
     private final Div models = new Div();
 
-    /** @param texts the service's own */
+    /** @param texts the service's texts */
     CoveragePanel(Report report, ModelFiles files, Map<String, String> texts) {
         this.report = report;
         this.files = files;

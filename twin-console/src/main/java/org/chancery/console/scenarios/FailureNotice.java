@@ -10,12 +10,12 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.Scenarios.Failure;
 import org.chancery.engine.Scenarios.Reason;
 
-/** The line of a scenario that did not hold, what was expected, and what was found. */
+/** Shows a scenario's failed line with the expected and actual results. */
 final class FailureNotice extends Notice {
 
     private static final long serialVersionUID = 1;
 
-    /** @param texts the service's own */
+    /** @param texts the service's texts */
     FailureNotice(Failure failure, Refusals refusals, Map<String, String> texts) {
         super(Kind.PROBLEM, title(failure), "");
         addClassName("scenario-failure");

@@ -38,8 +38,8 @@ import org.chancery.engine.Scenarios.Position;
 import org.chancery.engine.Scenarios.Scene;
 
 /**
- * Plays a case by hand, with the draft's own forms. The recording is its text: each move plays all of it again, so
- * nothing is kept for this window in any engine, and a step back is the text before.
+ * Records a scenario by running a case manually with the draft's forms. The text is the only state: each step replays
+ * all of it, so no engine holds state for this window, and undo restores the previous text.
  */
 final class Recorder extends Section {
 
@@ -62,8 +62,8 @@ final class Recorder extends Section {
     private FormPanel form;
 
     /**
-     * @param from the text that it goes on from; empty for a new one
-     * @param save is told the name and the text
+     * @param from the text to continue from; empty for a new scenario
+     * @param save receives the name and the text
      */
     Recorder(Bench bench, OpenDraft draft, String name, String from, BiConsumer<String, String> save) {
         this.bench = bench;
@@ -103,7 +103,7 @@ final class Recorder extends Section {
         later(() -> begin(from, language));
     }
 
-    /** A new one says first what time it is: on another day it must come out the same. */
+    /** A new scenario first sets the time, so that it gives the same result on any day. */
     private Scene begin(String from, String language) {
         Scenarios scenarios = bench.workbench().scenarios();
         Scene first = scenarios.play(actor, files, from);
@@ -209,7 +209,7 @@ final class Recorder extends Section {
         drawing.add(diagram);
     }
 
-    /** Shows what can be done, and the form of one of them. */
+    /** Shows the available actions and the form of the selected one. */
     private void offer(int chosen) {
         List<Offer> offers = scene().offers();
         doing.removeAll();
@@ -231,7 +231,7 @@ final class Recorder extends Section {
                     values -> later(recording(new Move.Take(offer, values)), form::refuse));
             doing.add(form);
         }
-        if (scenes.size() > 1) { // the button that was pressed is gone
+        if (scenes.size() > 1) { // the pressed button was removed
             heading.getElement().executeJs("this.focus()");
         }
     }

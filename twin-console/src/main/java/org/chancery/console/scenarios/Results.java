@@ -12,7 +12,7 @@ import org.chancery.engine.Scenarios.Coverage;
 import org.chancery.engine.Scenarios.Report;
 import org.chancery.engine.Scenarios.Result;
 
-/** The results that one window has seen, as long as all that they rest on is unchanged. For that window's thread. */
+/** Caches one window's scenario results while the files they depend on are unchanged. Confined to its UI thread. */
 final class Results {
 
     private final SortedMap<String, Result> known = new TreeMap<>();
@@ -20,7 +20,7 @@ final class Results {
     private Set<String> shared = Set.of();
     private Coverage whole = Coverage.NONE;
 
-    /** @param nowShared those of the files that are no scenarios, and on which all may rest */
+    /** @param nowShared the files that are not scenarios themselves, but on which any scenario may depend */
     void follow(ModelFiles now, Set<String> nowShared) {
         if (!now.hash().equals(files.hash())
                 || !nowShared.equals(shared)
@@ -36,7 +36,7 @@ final class Results {
         return Objects.equals(other.texts().get(file), files.texts().get(file));
     }
 
-    /** @param played the files that gave it; they may have been changed meanwhile */
+    /** @param played the files that produced the result; they may have changed since */
     void add(ModelFiles played, Result result) {
         if (played.hash().equals(files.hash())
                 && isSame(played, result.file())

@@ -13,7 +13,7 @@ import org.chancery.console.workbench.Tab;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios;
 
-/** A draft's scenarios, each with how it fared. */
+/** Lists a draft's scenarios with their results. */
 final class ScenarioList extends Nav {
 
     private static final long serialVersionUID = 1;
@@ -39,7 +39,7 @@ final class ScenarioList extends Nav {
         add(list);
     }
 
-    /** In place: a link that is being clicked stays where it is. */
+    /** Updates in place, so that a link does not move during a click. */
     void show(Results results) {
         states.forEach((file, span) -> {
             Optional<Scenarios.Result> result = results.of(file);

@@ -14,7 +14,7 @@ import org.chancery.engine.Scenarios.Part;
 import org.chancery.engine.Scenarios.Report;
 import org.chancery.engine.Scenarios.Result;
 
-/** A report in a few lines: how many scenarios passed, which did not, and how much of the models they reached. */
+/** Summarises a scenario report: the pass count, the failed scenarios and the model coverage. */
 public class ScenarioSummary extends Div {
 
     private static final long serialVersionUID = 1;
@@ -40,7 +40,7 @@ public class ScenarioSummary extends Div {
         }
     }
 
-    /** Of a scenario's file. */
+    /** Returns the scenario name for a file name. */
     static String name(String file) {
         return file.substring(0, file.length() - ModelFiles.SCENARIO.length());
     }

@@ -18,7 +18,7 @@ import org.chancery.console.workbench.Bench;
 import org.chancery.console.workbench.OpenDraft;
 import org.chancery.engine.Scenarios;
 
-/** One scenario as text, how it fared, and the sentences that it may use. */
+/** Edits one scenario as text, and shows its result and the available phrases. */
 final class ScenarioText extends Section {
 
     private static final long serialVersionUID = 1;
@@ -38,7 +38,7 @@ final class ScenarioText extends Section {
     private final HtmlContainer help;
     private transient Optional<Scenarios.Result> shown = Optional.empty();
 
-    /** @param save is told when the text was changed and left */
+    /** @param save called when the field loses focus after a change */
     ScenarioText(Bench bench, OpenDraft draft, String file, Runnable save, Div actions) {
         this.bench = bench;
         this.draft = draft;
@@ -63,12 +63,12 @@ final class ScenarioText extends Section {
         return file;
     }
 
-    /** As it was typed: lines count from the first. */
+    /** Returns the text without stripping it, so that line numbers stay correct. */
     String typed() {
         return text.control().getProperty("value", "");
     }
 
-    /** What it tells of an earlier text keeps its place, and is struck out. */
+    /** Strikes out the result of an earlier text, leaving it in place. */
     void outdate(Optional<Scenarios.Result> now) {
         outcome.setClassName("scenario-outdated", !now.equals(shown));
     }

@@ -26,7 +26,7 @@ import org.chancery.engine.Actor;
 import org.chancery.engine.ModelFiles;
 import org.chancery.engine.Scenarios.Report;
 
-/** A draft's scenarios. The address holds the {@code file} that is open, and {@code record} while one is recorded. */
+/** Shows a draft's scenarios. The URL holds the open {@code file}, and {@code record} during a recording. */
 @Route("workbench/scenarios")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ScenariosView extends DraftScreen {
@@ -46,7 +46,11 @@ public class ScenariosView extends DraftScreen {
     private transient Report shown;
     private ScenarioList list;
 
-    /** It outlasts a save in another window, unless that changes the models. @param of draft, models and file */
+    /**
+     * A recording survives a save in another window, unless the save changes the models.
+     *
+     * @param of the draft id, model hash and file
+     */
     private record Recording(List<String> of, Component content) {}
 
     public ScenariosView(Bench bench) {
@@ -83,7 +87,7 @@ public class ScenariosView extends DraftScreen {
         return new Div(invented(), top, progress, summary, columns, coverage);
     }
 
-    /** While the page is being read. What stands in the way is told when a scenario is run. */
+    /** Warms up while the user reads the page. Errors are reported when a scenario is run. */
     private void prepare(Actor actor, ModelFiles files) {
         Beside.run(
                 () -> {
@@ -144,10 +148,10 @@ public class ScenariosView extends DraftScreen {
     }
 
     /**
-     * Saves a scenario under a name, and opens it.
+     * Saves a scenario under a name and opens it.
      *
-     * @param replacing the only file that it may take the place of
-     * @return its file, unless it was refused
+     * @param replacing the only file that may be overwritten
+     * @return the file name, or empty if saving was rejected
      */
     private Optional<String> keep(String name, String content, Optional<String> replacing) {
         String file = name + ModelFiles.SCENARIO;
@@ -158,7 +162,7 @@ public class ScenariosView extends DraftScreen {
             go("file", file);
             return Optional.of(file);
         }
-        getElement().executeJs("this.scrollIntoView()"); // to what is said
+        getElement().executeJs("this.scrollIntoView()"); // scroll to the error message
         return Optional.empty();
     }
 
@@ -170,7 +174,7 @@ public class ScenariosView extends DraftScreen {
         }
     }
 
-    /** @return whether the draft has what was typed */
+    /** @return whether the draft now contains the editor's text */
     private boolean saveTyped() {
         return text.filter(editor -> draft.mayEdit()
                         && !editor.typed().equals(draft.files().texts().get(editor.file())))
@@ -198,7 +202,7 @@ public class ScenariosView extends DraftScreen {
         }
     }
 
-    /** All rest on a shared file. */
+    /** Runs the open scenario, or all scenarios if the open file is shared by them. */
     private void runOne() {
         if (saveTyped()) {
             text.map(ScenarioText::file).ifPresent(file -> run(results.isShared(file) ? scenarios() : Set.of(file)));
@@ -251,7 +255,7 @@ public class ScenariosView extends DraftScreen {
         progress.removeAll();
     }
 
-    /** What moves nothing on the page: the text may have been left for a button that is being pressed. */
+    /** Applies only updates that do not shift the layout, since the user may be in the middle of a click. */
     private void showStates() {
         if (list != null) {
             list.show(results);

@@ -1,2 +1,2 @@
-/** The scenarios of a draft: written or recorded, played, and what they cover. */
+/** Views for writing, recording and running a draft's scenarios, with their coverage. */
 package org.chancery.console.scenarios;

@@ -14,7 +14,7 @@ import org.chancery.console.shell.Refusals;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Shards;
 
-/** A new shard. It cannot be taken back, so what was entered is shown again, and just that is confirmed. */
+/** A form for adding a shard. This cannot be undone, so the user confirms the exact values first. */
 class ShardForm extends Div {
 
     private static final long serialVersionUID = 1;

@@ -7,12 +7,12 @@ import org.chancery.engine.Shards;
 import org.chancery.ledger.LedgerStatus;
 
 /**
- * What administrators are told of a shard, as this node knows it.
+ * A shard's status for administrators, as known to this node.
  *
  * @param state see {@link ShardState#code}
- * @param leader empty if none is known
- * @param entries in its ledger; empty while it does not run here
- * @param trouble why it could not start here
+ * @param leader empty if unknown
+ * @param entries the size of its ledger; empty while it is not running on this node
+ * @param trouble the reason why it failed to start on this node
  */
 public record ShardSummary(
         String name,

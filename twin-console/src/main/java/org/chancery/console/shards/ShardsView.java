@@ -15,7 +15,7 @@ import org.chancery.console.shell.Screen;
 import org.chancery.console.shell.ShardAddress;
 import org.chancery.engine.Shards;
 
-/** The shards: whose cases each takes, who leads it, how far it is; and adding one. */
+/** Lists the shards with their jurisdictions, leaders and sizes, with a form for adding one. */
 @Route("shards")
 @RolesAllowed("ADMINISTRATOR")
 public class ShardsView extends Screen {

@@ -1,2 +1,2 @@
-/** The shards: how each is on this node, and how an administrator adds one. */
+/** Views for checking the status of shards and adding them. */
 package org.chancery.console.shards;

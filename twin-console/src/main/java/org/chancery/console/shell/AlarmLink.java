@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.chancery.engine.Integrity;
 import org.chancery.engine.Shards;
 
-/** Leads auditors and administrators to what this node found wrong in the database of any shard; not there while nothing is. */
+/** Links auditors and administrators to an integrity problem in any shard's database. Hidden if there is none. */
 class AlarmLink extends Div {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ class AlarmLink extends Div {
         this.shards = shards;
         link.addClassName("status-chip");
         link.getElement().setAttribute("data-state", "DIVERGED");
-        getElement().setAttribute("role", "alert"); // not the link's own: an alert has no name of its content
+        getElement().setAttribute("role", "alert"); // set on the wrapper: an alert does not take its accessible name from its content
         add(link);
         show();
         live.refresh(this, this::show);
@@ -27,7 +27,7 @@ class AlarmLink extends Div {
 
     private record Found(String shard, Integrity.Status status) {}
 
-    /** A database that differs comes before one that is only not compared. */
+    /** A database that differs takes priority over one whose check is merely overdue. */
     private void show() {
         Optional<Found> worst = shards.all().stream()
                 .flatMap(shard -> shard.engine().stream()

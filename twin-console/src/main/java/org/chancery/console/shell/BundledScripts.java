@@ -7,8 +7,9 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The large scripts of the committed bundle. It hands one out only to the routes that used it when the bundle was
- * built, by the hash of their class name. An element asks in the name of one of those, and so works on every route.
+ * The large scripts in the committed frontend bundle. The bundle serves a script only to the routes that used it at
+ * build time, identified by the hash of their class name. Components request it in the name of such a route, so they
+ * work on every route.
  */
 public enum BundledScripts {
     DIAGRAM("org.chancery.console.cases.CaseView"),
@@ -20,7 +21,7 @@ public enum BundledScripts {
         this.route = route;
     }
 
-    /** The browser has the script before it acts on anything else of this answer. */
+    /** The browser loads the script before it processes the rest of this response. */
     public void load(UI ui) {
         ui.getPage().addDynamicImport("return window.Vaadin.Flow.loadOnDemand('" + chunk() + "');");
     }

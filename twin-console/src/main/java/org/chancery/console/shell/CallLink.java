@@ -13,8 +13,8 @@ import org.chancery.engine.ControlRoom;
 import org.chancery.engine.EngineException;
 
 /**
- * Tells a city operator on every screen how many alerts call them and how many cases have an overdue step; not there while
- * none does. However many come at once, it is one number that changes once.
+ * Shows city operators, on every view, the number of alerts needing their attention plus cases with an overdue step.
+ * Hidden at zero. A burst of alerts causes a single update.
  */
 class CallLink extends Div {
 
@@ -42,13 +42,13 @@ class CallLink extends Div {
         try {
             List<String> addresses = calling(SignedIn.actor());
             String text = getTranslation("city.calls", addresses.size());
-            if (!text.equals(link.getText())) { // or it would be read aloud again
+            if (!text.equals(link.getText())) { // otherwise screen readers would announce it again
                 link.setText(text);
             }
             link.setHref(addresses.size() == 1 ? addresses.getFirst() : "city");
             link.setVisible(!addresses.isEmpty());
         } catch (EngineException cannotTell) {
-            return; // the masthead says what ails the node; who was called stays so
+            return; // the page header reports the outage; retain the last count
         }
     }
 

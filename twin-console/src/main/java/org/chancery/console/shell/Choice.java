@@ -6,7 +6,7 @@ import com.vaadin.flow.dom.Element;
 import java.util.ArrayList;
 import java.util.Map;
 
-/** One of a few, as browsers offer it. */
+/** A native select element. */
 @Tag("select")
 public class Choice extends HtmlContainer {
 
@@ -15,12 +15,12 @@ public class Choice extends HtmlContainer {
     private final ArrayList<String> values;
     private final String first;
 
-    /** @param options value to text, in their order, at least one; the first is chosen */
+    /** @param options labels by value, in display order; must not be empty; the first is selected */
     public Choice(Map<String, String> options) {
         this(options, options.keySet().iterator().next());
     }
 
-    /** @param chosen the value that it shows first */
+    /** @param chosen the initially selected value */
     public Choice(Map<String, String> options, String chosen) {
         values = new ArrayList<>(options.keySet());
         first = chosen;
@@ -32,7 +32,7 @@ public class Choice extends HtmlContainer {
         getElement().addPropertyChangeListener("value", "change", change -> {});
     }
 
-    /** Never what a browser has made up. */
+    /** Returns the selected value, or the initial one if the browser sent an unknown value. */
     public String value() {
         String value = getElement().getProperty("value", first);
         return values.contains(value) ? value : first;
@@ -40,7 +40,7 @@ public class Choice extends HtmlContainer {
 
     public void choose(String value) {
         getElement().setProperty("value", value);
-        // A list that is new in the browser has no options before this.
+        // A new select has no options in the browser until this point.
         getElement().executeJs("this.value = $0", value);
     }
 }

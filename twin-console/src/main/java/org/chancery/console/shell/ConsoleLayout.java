@@ -19,7 +19,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Engine;
 import org.chancery.engine.Shards;
 
-/** The frame of the console: masthead, navigation by role, and whether the log accepts writes. */
+/** The console's layout: the header, role-based navigation and the ledger's write status. */
 @Layout
 @PermitAll
 public class ConsoleLayout extends AppLayout {
@@ -48,7 +48,7 @@ public class ConsoleLayout extends AppLayout {
                 PublicLayout.brand(getTranslation("product.name"), getTranslation("product.line")),
                 right);
         KeyHelp help = new KeyHelp();
-        addToNavbar(help); // a closed drawer would hide it
+        addToNavbar(help); // not in the drawer, which would hide it when closed
         Navigation navigation = new Navigation(person.roles())
                 .with("notices", () -> new UnreadCount(engine.workplace().notices()::unread, "notices.unread", live))
                 .with(
@@ -65,7 +65,7 @@ public class ConsoleLayout extends AppLayout {
         attached.getUI().getPage().addJavaScript("context://console/focus.js");
     }
 
-    /** First on the way of the Tab key, past what is the same on every screen. */
+    /** Creates the first tab stop, which skips the content repeated on every view. */
     private NativeButton skip() {
         NativeButton skip = new NativeButton(getTranslation("nav.skip"));
         skip.addClassName("skip");

@@ -6,7 +6,7 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.dom.Element;
 import java.util.Locale;
 
-/** The switches for language, for large type and for light or dark, alike on every screen. */
+/** The switches for language, large text and colour scheme, shown on every view. */
 class Controls extends Div {
 
     private static final long serialVersionUID = 1;
@@ -51,7 +51,7 @@ class Controls extends Div {
         button.getElement().setAttribute("data-icon", "scheme");
         button.getElement().setAttribute("aria-label", getTranslation("scheme.switch"));
         button.setTitle(getTranslation("scheme.switch"));
-        // Only the browser knows what 'system' comes to.
+        // Only the browser knows what 'system' resolves to.
         button.addClickListener(click -> UI.getCurrent()
                 .getPage()
                 .executeJs("const own = getComputedStyle(document.documentElement).colorScheme;"

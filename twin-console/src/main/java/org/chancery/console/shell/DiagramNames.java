@@ -9,10 +9,10 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * What a diagram itself calls its elements, for models that came without texts.
+ * The element names in a BPMN file, for models that have no texts.
  *
- * @param names by element id
- * @param ways sequence flows by their ids: most have no name, but lead from somewhere to somewhere
+ * @param names names by element id
+ * @param ways sequence flows by id; most have no name, only a source and a target
  */
 public record DiagramNames(Map<String, String> names, Map<String, Way> ways) {
 
@@ -24,7 +24,7 @@ public record DiagramNames(Map<String, String> names, Map<String, Way> ways) {
         ways = Map.copyOf(ways);
     }
 
-    /** @return nothing if the text is not well-formed XML */
+    /** @return an empty result if the XML is malformed */
     public static DiagramNames in(String bpmn) {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.DescriptionList;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 
-/** Names and values, one pair a line. */
+/** A description list with one name and value per line. */
 public class Facts extends DescriptionList {
 
     private static final long serialVersionUID = 1;

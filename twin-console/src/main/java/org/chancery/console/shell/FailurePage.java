@@ -15,7 +15,7 @@ import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A screen that could not be shown: says so, and that reading changes nothing. */
+/** The error page for a view that failed to load. It states that nothing was changed. */
 @ParentLayout(PublicLayout.class)
 @AnonymousAllowed
 public class FailurePage extends Div implements HasErrorParameter<Exception>, HasDynamicTitle {

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.Seals;
 
-/** A field with its label and what to mind, as the browser has it. */
+/** A native form control with a label and an optional hint. */
 public class Field extends Div {
 
     private static final long serialVersionUID = 1;
@@ -45,9 +45,9 @@ public class Field extends Div {
     }
 
     /**
-     * For a ground that will stand in the ledger.
+     * Creates a field for a reason that will be recorded in the ledger.
      *
-     * @param typed is told of each change
+     * @param typed called on each change
      */
     public static Field ground(String id, String label, String hint, String text, Consumer<String> typed) {
         Element area = new Element("textarea");
@@ -72,12 +72,12 @@ public class Field extends Div {
         return new Field(id, label, "", input);
     }
 
-    /** @param none what stands for no choice */
+    /** @param none the label of the empty option */
     public static Field choice(String id, String label, String none, List<String> values) {
         return choice(id, label, none, values, value -> value);
     }
 
-    /** @param words what is shown for a value */
+    /** @param words returns the label for a value */
     public static Field choice(String id, String label, String none, List<String> values, UnaryOperator<String> words) {
         Element select = new Element("select");
         Map<String, String> options = new LinkedHashMap<>();
@@ -104,7 +104,7 @@ public class Field extends Div {
         input.addPropertyChangeListener("value", change -> changed.run());
     }
 
-    /** The browser's own element, for its type and state. */
+    /** Returns the native element, for setting its type and state. */
     public Element control() {
         return input;
     }

@@ -7,7 +7,7 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
 import org.chancery.console.access.SignedIn;
 
-/** The bare address: leads on to what the person's role comes here for. */
+/** The root route, which forwards to the start page for the user's role. */
 @Route("")
 @PermitAll
 public class HomeView extends Div implements BeforeEnterObserver {

@@ -10,9 +10,9 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 
 /**
- * The dialog that lists the shortcuts; {@code keys.js} carries them out. A screen takes part by marking an element
- * {@code data-key}: {@code claim} and {@code next} are pressed; {@code search}, {@code list}, {@code form},
- * {@code papers} and {@code filters} get the focus, or what is current or first in them does.
+ * Lists the keyboard shortcuts, which {@code keys.js} implements. A view opts in by setting {@code data-key} on an
+ * element: {@code claim} and {@code next} are clicked; {@code search}, {@code list}, {@code form}, {@code papers} and
+ * {@code filters} get the focus, or their current or first item does.
  */
 class KeyHelp extends Div {
 
@@ -22,7 +22,7 @@ class KeyHelp extends Div {
     KeyHelp() {
         H2 title = new H2(getTranslation("keys.title"));
         title.setId(ID + "-title");
-        // in a low window the dialog would open scrolled to its first control, past all that it tells
+        // otherwise, in a short window, the dialog would open scrolled past the list to its first control
         title.getElement().setAttribute("tabindex", "-1").setAttribute("autofocus", true);
         HtmlContainer dialog = new HtmlContainer(
                 "dialog", title, new Paragraph(getTranslation("keys.lead")), keys(), singleKeys(), close());
@@ -43,7 +43,7 @@ class KeyHelp extends Div {
         attached.getUI().getPage().addJavaScript("context://console/keys.js");
     }
 
-    /** Opens the dialog, wherever it is placed. */
+    /** Returns a button that opens the dialog from anywhere on the page. */
     NativeButton button() {
         NativeButton button = new NativeButton(getTranslation("keys.title"));
         button.addClassName("keys-button");
@@ -53,7 +53,7 @@ class KeyHelp extends Div {
 
     private Facts keys() {
         Facts keys = new Facts();
-        keys.setClassName("key-list"); // two columns on a phone too
+        keys.setClassName("key-list"); // two columns, even on a phone
         return keys.fact(getTranslation("keys.search"), key("Alt+K"))
                 .fact(getTranslation("keys.pages"), key("Alt+Shift+1…9"))
                 .fact(getTranslation("keys.next"), key("Ctrl+Alt+N"))

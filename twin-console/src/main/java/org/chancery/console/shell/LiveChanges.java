@@ -37,8 +37,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 
 /**
- * Tells open screens that something changed. The engine reports each commit on the committing thread; here they are
- * gathered, so that a screen reads again at most a few times a second, however many cases move.
+ * Notifies open views of changes. The engine reports each commit on the committing thread; notifications are coalesced,
+ * so that a view reloads at most a few times a second under any load.
  */
 public final class LiveChanges implements AutoCloseable, ApplicationListener<ContextClosedEvent> {
 
@@ -54,7 +54,7 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
     private final ScheduledThreadPoolExecutor clock = new ScheduledThreadPoolExecutor(
             1, Thread.ofPlatform().daemon().name("console-live").factory(), new DiscardPolicy());
 
-    /** No virtual threads: SQLite would hold one of the few that carry them. */
+    /** Uses platform threads, because SQLite would pin the few carrier threads of virtual threads. */
     private final ExecutorService readers = new ThreadPoolExecutor(
             0,
             Integer.MAX_VALUE,
@@ -67,8 +67,8 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
     private Map<Shards.Shard, Optional<Surroundings>> last;
 
     /**
-     * What changes in a shard without a record, and screens show all the same: whether the node can write, whether its database
-     * agrees, how far witnesses have come and what they say of why they have not, who is there, and who votes.
+     * Displayed shard state that changes without a record: availability, database integrity, witness progress and
+     * errors, peer roles and membership.
      */
     private record Surroundings(
             Availability availability,
@@ -86,7 +86,7 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
         clock.scheduleWithFixedDelay(this::watch, WATCH_MILLIS, WATCH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Runs {@code refresh} on the component's UI after changes, as long as the component is on a page. */
+    /** Runs {@code refresh} on the component's UI after changes, while the component is attached. */
     public void refresh(Component component, Runnable refresh) {
         component.addAttachListener(attached -> {
             UI ui = attached.getUI();
@@ -99,7 +99,7 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
         });
     }
 
-    /** The same at a steady pace, for what changes without a record, or too often to follow. */
+    /** Runs a refresh at a fixed interval, for state that changes without a record or too often to follow. */
     public void every(Duration pace, Component component, Runnable refresh) {
         component.addAttachListener(attached -> {
             UI ui = attached.getUI();
@@ -113,9 +113,9 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
     }
 
     /**
-     * Works beside the page, and shows there what came of it.
+     * Runs work in the background and delivers its result on the UI.
      *
-     * @param work runs on a thread that knows neither page nor person
+     * @param work runs on a thread with no UI or security context
      */
     public <T> void beside(UI page, Supplier<T> work, Consumer<T> done, Consumer<RuntimeException> failed) {
         readers.execute(() -> show(page, outcome(work, done, failed)));
@@ -138,19 +138,19 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
                 }
             });
         } catch (UIDetachedException gone) {
-            return; // closed between the change and its telling
+            return; // closed between the change and the notification
         }
     }
 
     /**
-     * Runs a refresh that was put off, on the thread of all others. The JVM's common pool will not do: on two processors it
-     * has one thread, without which Raft's followers take no entry.
+     * Schedules a delayed refresh on the shared refresh thread. The common pool must not be used: on two processors it
+     * has one thread, which Raft followers need in order to accept entries.
      */
     public void after(Duration rest, Runnable refresh) {
         clock.schedule(refresh, rest.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** A page whose person signed out, or whose server stops, is told nothing more. */
+    /** Returns false once the user has signed out or the server is stopping; such a UI gets no more updates. */
     public static boolean isOpen(UI ui) {
         return !ui.isClosing()
                 && ui.getSession() != null
@@ -172,7 +172,7 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
     private void watch() {
         try {
             compare();
-        } catch (RuntimeException e) { // thrown on, it would end the watching for good
+        } catch (RuntimeException e) { // an exception would cancel later runs
             LOG.debug("Failed to read the shard status; will retry", e);
         }
     }
@@ -201,7 +201,7 @@ public final class LiveChanges implements AutoCloseable, ApplicationListener<Con
                         .orElse(List.of()));
     }
 
-    /** Comes before any database is closed. What is being read is let finish: an interrupt would close H2's file. */
+    /** Runs before any database is closed. Waits for running reads, because an interrupt would close H2's file. */
     @Override
     public void onApplicationEvent(ContextClosedEvent stopping) {
         clock.shutdown();

@@ -12,7 +12,7 @@ import com.vaadin.flow.router.RouteNotFoundError;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 import jakarta.servlet.http.HttpServletResponse;
 
-/** An address that leads nowhere, or to what this person may not know of: both look alike. */
+/** The 404 page. Missing and forbidden routes look the same. */
 @ParentLayout(PublicLayout.class)
 @AnonymousAllowed
 public class LostPage extends RouteNotFoundError implements HasDynamicTitle {

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.engine.Decision;
 import org.chancery.engine.Engine;
 
-/** Texts that came with a model, by language. A deployed version never changes, so they are read once. */
+/** Caches the texts of deployed models by language. Deployed versions are immutable, so each is read once. */
 public final class ModelTexts {
 
     private final Engine engine;
@@ -28,19 +28,19 @@ public final class ModelTexts {
                 tag + ' ' + definitionId, key -> engine.models().texts(definitionId, tag));
     }
 
-    /** The element's name in the user's language, else as the diagram has it. */
+    /** Returns the element's localised name, or otherwise the given diagram name, or its id. */
     public String element(String definitionId, String element, String otherwise, Locale locale) {
         String text = of(definitionId, locale).get("element." + element);
         return Optional.ofNullable(text).orElse(otherwise.isEmpty() ? element : otherwise);
     }
 
-    /** What the model calls an element, in the user's language or else as its diagram has it; empty if it does not. */
+    /** Returns the element's localised name, or otherwise its name in the diagram; empty if it has neither. */
     public Optional<String> named(String definitionId, String element, Locale locale) {
         return Optional.ofNullable(of(definitionId, locale).get("element." + element))
                 .or(() -> Optional.ofNullable(diagram(definitionId).names().get(element)));
     }
 
-    /** From where to where a sequence flow leads; empty if it is none of this process. */
+    /** Returns a sequence flow's source and target; empty if the process has no such flow. */
     Optional<DiagramNames.Way> way(String definitionId, String flow) {
         return Optional.ofNullable(diagram(definitionId).ways().get(flow));
     }
@@ -51,7 +51,7 @@ public final class ModelTexts {
     }
 
     /**
-     * A decision rule in words: the model's text {@code rule.<id>}, else the rule's own description, else its id.
+     * Describes a decision rule by the model's text {@code rule.<id>}, or otherwise its description or id.
      *
      * @param model SHA-256 of the decision model, base64url without padding
      */
@@ -73,7 +73,7 @@ public final class ModelTexts {
                 .orElse(List.of());
     }
 
-    /** One of several texts by language tag, in the user's language if it is there. */
+    /** Picks the text for the user's language from texts keyed by language tag, falling back to any other. */
     public static String choose(Map<String, String> byTag, Locale locale) {
         return Optional.ofNullable(byTag.get(tag(locale)))
                 .or(() -> byTag.values().stream().findFirst())

@@ -28,12 +28,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.chancery.engine.Actor.Role;
 
-/** The pages that a person's roles lead to, in groups. It only shows the way: each view says itself whom it admits. */
+/** The grouped menu of pages for the user's roles. It is not access control: each view checks its own roles. */
 class Navigation extends Nav implements AfterNavigationObserver {
 
     private static final long serialVersionUID = 1;
 
-    /** One line a page. Of two lines for one path the first that fits the person holds. */
+    /** One item per page. If two items share a path, the first that matches the user applies. */
     static final List<Item> ITEMS = List.of(
             item("city.title", "city", Group.WORK, "map", CITY_OPERATOR),
             item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
@@ -76,7 +76,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
             item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()),
             item("nav.ratings", "ratings", Group.TRUST, "star", Role.values()));
 
-    /** What each role comes here for; of a person's roles the first decides. */
+    /** The start page for each role. The first entry that matches one of the user's roles applies. */
     static final List<Map.Entry<Role, String>> HOMES = List.of(
             Map.entry(APPLICANT, "apply"),
             Map.entry(CITY_OPERATOR, "city"),
@@ -89,7 +89,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
 
     private static final int DIGITS = 9;
 
-    /** In the order in which they are shown. */
+    /** The menu groups, in display order. */
     enum Group {
         WORK,
         SUPERVISION,
@@ -98,7 +98,7 @@ class Navigation extends Nav implements AfterNavigationObserver {
         PERSONAL
     }
 
-    /** @param icon a name of icons.css */
+    /** @param icon an icon name from icons.css */
     record Item(String key, String path, Group group, String icon, Set<Role> roles) {}
 
     private final LinkedHashMap<String, Anchor> links = new LinkedHashMap<>();
@@ -150,13 +150,13 @@ class Navigation extends Nav implements AfterNavigationObserver {
         return link;
     }
 
-    /** Puts something behind the name of a page, if this person is led there. */
+    /** Appends a component to a page's link, if the user's menu has that page. */
     Navigation with(String path, Supplier<Component> more) {
         Optional.ofNullable(links.get(path)).ifPresent(link -> link.add(more.get()));
         return this;
     }
 
-    /** Marks the page that is shown, or the nearest one above it. */
+    /** Highlights the current page, or its nearest ancestor. */
     @Override
     public void afterNavigation(AfterNavigationEvent event) {
         String here = event.getLocation().getPath() + "/";

@@ -4,12 +4,12 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Paragraph;
 
-/** A boxed message at the top of a screen, read aloud when it appears. */
+/** A boxed message at the top of a view, which screen readers announce when it appears. */
 public class Notice extends Div {
 
     private static final long serialVersionUID = 1;
 
-    /** What kind of message; each has its own word and mark, not only its colour. */
+    /** The message type. Each has its own label and icon, so that it does not depend on colour alone. */
     public enum Kind {
         DONE,
         NOTE,

@@ -6,7 +6,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Instants as the office's clock shows them. */
+/** Formats instants in the office's time zone. */
 public final class OfficeTime {
 
     private final ZoneId zone;
@@ -19,17 +19,17 @@ public final class OfficeTime {
         return zone;
     }
 
-    /** Day and minute. */
+    /** Formats the date and time to the minute. */
     public String minute(Instant at, Locale locale) {
         return format(at, locale, "yyyy年M月d日 HH:mm", "d MMM yyyy, HH:mm");
     }
 
-    /** Day, minute and second, for the trail. */
+    /** Formats the date and time to the second, for the case history. */
     public String second(Instant at, Locale locale) {
         return format(at, locale, "yyyy年M月d日 HH:mm:ss", "d MMM yyyy, HH:mm:ss");
     }
 
-    /** Day with its weekday, as deadlines are named. */
+    /** Formats the date with its weekday, as used for deadlines. */
     public String day(Instant at, Locale locale) {
         return format(at, locale, "yyyy年M月d日 EEEE", "EEEE d MMMM yyyy");
     }
@@ -44,7 +44,7 @@ public final class OfficeTime {
                 .format(at.atZone(zone));
     }
 
-    /** Such as 17:30, in every language. */
+    /** Formats a time such as 17:30, the same in every language. */
     public String hour(Instant at) {
         return "%tR".formatted(at.atZone(zone));
     }

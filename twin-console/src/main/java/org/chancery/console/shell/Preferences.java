@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The language, the appearance and the keys a person chose, kept in cookies of their browser, so that they hold before
- * the log-in too. Without a choice the browser's language and type size and the system's light or dark hold.
+ * The user's language, appearance and shortcut preferences. They are stored in cookies, so they also apply before
+ * login. The defaults are the browser's language and text size and the system's colour scheme.
  */
 public final class Preferences implements VaadinServiceInitListener {
 
@@ -76,7 +76,7 @@ public final class Preferences implements VaadinServiceInitListener {
         return large ? "large" : "usual";
     }
 
-    /** Whether a key without Ctrl or Alt may act: speech input presses such keys unasked (WCAG 2.2, 2.1.4). */
+    /** Returns whether shortcuts without Ctrl or Alt are enabled; speech input can trigger them (WCAG 2.2, 2.1.4). */
     static boolean hasSingleKeys() {
         return cookie(VaadinService.getCurrentRequest(), SINGLE_KEYS)
                 .map(Boolean::parseBoolean)

@@ -9,7 +9,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLayout;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
 
-/** The frame of pages that need no log-in. */
+/** The layout of pages that need no login. */
 @AnonymousAllowed
 public class PublicLayout extends Div implements RouterLayout {
 
@@ -29,7 +29,7 @@ public class PublicLayout extends Div implements RouterLayout {
     static Anchor brand(String name, String line) {
         Anchor brand = new Anchor("/");
         brand.addClassName("brand");
-        brand.setAriaLabel(name); // on a phone only the mark is seen
+        brand.setAriaLabel(name); // only the logo is visible on a phone
         Span mark = new Span();
         mark.addClassName("brand-mark");
         mark.getElement().setAttribute("aria-hidden", "true");

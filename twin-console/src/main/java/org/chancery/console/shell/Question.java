@@ -3,7 +3,7 @@ package org.chancery.console.shell;
 import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.NativeButton;
 
-/** Asks once more before what cannot be taken back. The keyboard begins on the way out. */
+/** Asks for confirmation before an irreversible action. The cancel button has the initial focus. */
 public class Question extends Notice {
 
     private static final long serialVersionUID = 1;

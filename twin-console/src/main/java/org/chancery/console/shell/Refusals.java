@@ -9,7 +9,7 @@ import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says in plain words why the engine refused: what happened, what became of it, what to do next. */
+/** Explains engine errors to users: what happened, whether anything was saved, and what to do next. */
 public final class Refusals {
 
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
@@ -24,16 +24,16 @@ public final class Refusals {
         this.time = time;
     }
 
-    /** A boxed message for the screen on which the refusal happened. */
+    /** Returns a banner for the view in which the error occurred. */
     public Notice notice(EngineException told, Locale locale) {
         EngineException refusal = cause(told);
         if (refusal instanceof EngineException.Failed) {
-            LOG.error("A command failed inside the engine", refusal); // the screen names no cause, so the operator must
+            LOG.error("A command failed inside the engine", refusal); // the view hides the cause, so log it for the operator
         }
         return new Notice(Notice.Kind.PROBLEM, title(refusal, locale), text(refusal, locale));
     }
 
-    /** An act that failed because the engine refused something below it: that refusal says more. */
+    /** Unwraps a generic failure to an underlying engine exception, which is more informative. */
     private static EngineException cause(EngineException told) {
         if (told instanceof EngineException.Failed) {
             for (Throwable below = told.getCause(); below != null; below = below.getCause()) {
@@ -58,7 +58,7 @@ public final class Refusals {
                 .orElse(refusal.code());
     }
 
-    /** For programs and downloads, which hold nothing that was entered: a text of their own, else the engine's. */
+    /** Returns the text for API clients and downloads, which have no form input; falls back to the engine's text. */
     public String plain(EngineException told, Locale locale) {
         EngineException refusal = cause(told);
         return texts.find("api." + refusal.code(), locale)
@@ -69,14 +69,14 @@ public final class Refusals {
                 .orElse(refusal.code());
     }
 
-    /** Each problem of an input that belongs to no model. */
+    /** Returns the message for each validation problem of input that belongs to no model. */
     public List<String> problems(EngineException.InvalidInput refusal, Locale locale) {
         return refusal.problems().stream()
                 .map(one -> text(one.code(), one.details(), Map.of(), locale))
                 .toList();
     }
 
-    /** The text of one problem of a field or a model; {@code own} are the model's texts, which come first. */
+    /** Returns the message for one field or model problem. The model's texts take precedence. */
     public String text(String code, Map<String, Object> details, Map<String, String> own, Locale locale) {
         return Optional.ofNullable(own.get(code))
                 .or(() -> texts.find("problem." + code, locale))
@@ -101,7 +101,7 @@ public final class Refusals {
         };
     }
 
-    /** Replaces {@code {name}}; a person's pseudonym by their name, an instant by the office's time. */
+    /** Replaces {@code {name}} placeholders, showing pseudonyms as names and instants in the office's time zone. */
     private String fill(String text, Map<String, Object> details, Locale locale) {
         String filled = text;
         for (var detail : details.entrySet()) {

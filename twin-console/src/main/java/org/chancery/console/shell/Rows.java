@@ -9,7 +9,7 @@ import com.vaadin.flow.component.html.NativeTableHeaderCell;
 import com.vaadin.flow.component.html.NativeTableRow;
 import java.util.List;
 
-/** A table that reads as a table aloud, and on a phone as a list of labelled facts. */
+/** An accessible table that is displayed as a list of labelled values on a phone. */
 public class Rows extends Div {
 
     private static final long serialVersionUID = 1;
@@ -18,7 +18,7 @@ public class Rows extends Div {
     private final NativeTable table = new NativeTable();
     private final NativeTableBody body;
 
-    /** @param caption what the table lists, for those who hear it */
+    /** @param caption describes the table for screen readers */
     public Rows(String caption, List<String> columns) {
         this.columns = List.copyOf(columns);
         addClassName("rows");

@@ -4,14 +4,14 @@ import com.vaadin.flow.component.html.Div;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.HasDynamicTitle;
 
-/** One screen: the column of text and forms that a layout shows. */
+/** Base class for views: the column of text and forms inside a layout. */
 public abstract class Screen extends Div implements HasDynamicTitle {
 
     private static final long serialVersionUID = 1;
 
     private String title;
 
-    /** @param titleKey key of the title shown in the browser's tab */
+    /** @param titleKey message key of the browser tab's title */
     protected Screen(String titleKey) {
         this.title = t(titleKey);
         addClassName("screen");
@@ -22,12 +22,12 @@ public abstract class Screen extends Div implements HasDynamicTitle {
         return title + " · " + t("product.name");
     }
 
-    /** Names the page after what it shows, once that is known. */
+    /** Sets the page title once the content is known. */
     protected void retitle(String name) {
         this.title = name;
     }
 
-    /** The text under a key in the user's language; parameters as in {@link java.text.MessageFormat}. */
+    /** Translates a key into the user's language, with {@link java.text.MessageFormat} parameters. */
     protected final String t(String key, Object... parameters) {
         return getTranslation(key, parameters);
     }

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import org.chancery.ledger.Wording;
 
-/** A sentence about a case in names; what the record has instead of a name is that name's title. */
+/** Renders a message about a case with display names. Each name's tooltip shows the recorded value. */
 public final class Sentence extends Paragraph {
 
     private static final long serialVersionUID = 1;

@@ -11,7 +11,7 @@ import org.chancery.console.access.LastingLogin;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the browser says, in the person's language, when it and the server lose each other, and what to do then. */
+/** Localises the browser's messages about lost connections and sessions, and configures reconnection. */
 public final class SessionMessages implements VaadinServiceInitListener {
 
     private static final long serialVersionUID = 1;
@@ -21,8 +21,8 @@ public final class SessionMessages implements VaadinServiceInitListener {
     private static final int AGAIN_MILLIS = 1_000;
 
     /**
-     * Who is still signed in, although not with the node that answers, is told nothing: without a text to show, Vaadin's
-     * client loads the page again at the same address. It looks for the text when it needs it, and only then is it known.
+     * Hides the session-expired message if the user is still signed in after a failover: without a message, Vaadin's
+     * client reloads the page. The message is evaluated lazily, because the login state is known only at that point.
      */
     private static final String COME_BACK = """
             for (const id of window.Vaadin.Flow.getAppIds()) {

@@ -5,7 +5,7 @@ import com.vaadin.flow.router.QueryParameters;
 import java.util.Map;
 import org.chancery.engine.Shards;
 
-/** Which shard an address means: {@code ?shard=NAME}, and the main one where it names none. */
+/** Reads and builds URLs that select a shard with {@code ?shard=NAME}. The default is the main shard. */
 public record ShardAddress(String shard) {
 
     private static final String PARAMETER = "shard";
@@ -19,18 +19,18 @@ public record ShardAddress(String shard) {
         return shard.equals(Shards.MAIN);
     }
 
-    /** @param path without a query */
+    /** @param path a path without a query string */
     public String of(String path) {
         return isMain() ? path : path + "?" + query(Map.of()).getQueryString();
     }
 
-    /** These parameters, and the shard. */
+    /** Returns these parameters plus the shard parameter. */
     public QueryParameters query(Map<String, String> others) {
         QueryParameters query = QueryParameters.simple(others);
         return isMain() ? query : query.merging(PARAMETER, shard);
     }
 
-    /** Where a file of the shard's public log is served, such as {@code checkpoint}. */
+    /** Returns the URL of a file in the shard's public log, such as {@code checkpoint}. */
     public String logFile(String name) {
         return isMain() ? name : "ledgers/" + shard + "/" + name;
     }

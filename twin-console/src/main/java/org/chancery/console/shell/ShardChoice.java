@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.chancery.engine.Shards;
 
-/** Leads to the same screen for each shard; not there while there is only one. */
+/** Links to the same view for each shard. Hidden if there is only one shard. */
 public class ShardChoice extends Nav {
 
     private static final long serialVersionUID = 1;

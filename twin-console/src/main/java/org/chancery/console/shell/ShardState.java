@@ -7,9 +7,9 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.Shards;
 
 /**
- * How a shard is on this node.
+ * A shard's state on this node.
  *
- * @param availability empty while it does not run here
+ * @param availability empty while the shard is not running on this node
  */
 public record ShardState(String shard, Optional<Availability> availability) {
 
@@ -20,17 +20,17 @@ public record ShardState(String shard, Optional<Availability> availability) {
         return new ShardState(shard.name(), shard.engine().map(Engine::availability));
     }
 
-    /** Name of its availability, or {@code NOT_RUNNING}; its words stand under {@code availability.CODE}. */
+    /** Returns the availability's name or {@code NOT_RUNNING}. Its message key is {@code availability.CODE}. */
     public String code() {
         return availability.map(Availability::name).orElse("NOT_RUNNING");
     }
 
-    /** Whether its cases go on, here or through its leader. */
+    /** Returns whether the shard accepts writes, on this node or through its leader. */
     public boolean records() {
         return availability.filter(RECORDING::contains).isPresent();
     }
 
-    /** Whether this node can read its cases. */
+    /** Returns whether this node can read the shard's cases. */
     boolean isReadable() {
         return availability.filter(now -> now != Availability.NO_DATABASE).isPresent();
     }

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Div;
 import java.util.stream.Collectors;
 import org.chancery.engine.Shards;
 
-/** Says above a list that it lacks the shards which this node cannot read at present; not there while it lacks none. */
+/** Warns that a list omits the shards that this node currently cannot read. Hidden if there are none. */
 public class ShardsLeftOut extends Div {
 
     private static final long serialVersionUID = 1;
@@ -20,13 +20,13 @@ public class ShardsLeftOut extends Div {
 
     private void show() {
         String names = shards.all().stream()
-                .skip(1) // without the main one there is no list
+                .skip(1) // without the main shard there is no list at all
                 .map(ShardState::of)
                 .filter(state -> !state.isReadable())
                 .map(ShardState::shard)
                 .collect(Collectors.joining(getTranslation("list.and")));
         setVisible(!names.isEmpty());
-        if (!names.equals(shown)) { // it is read aloud whenever it appears
+        if (!names.equals(shown)) { // screen readers announce the banner each time it appears
             shown = names;
             removeAll();
             add(new Notice(

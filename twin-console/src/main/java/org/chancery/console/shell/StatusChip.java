@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.chancery.engine.Shards;
 
-/** Says in a few words whether the logs of all shards accept writes; in full as its title. */
+/** Shows briefly whether all shards accept writes. The tooltip has the details. */
 class StatusChip extends Span {
 
     private static final long serialVersionUID = 1;

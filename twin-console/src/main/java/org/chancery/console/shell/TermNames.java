@@ -12,11 +12,11 @@ import org.chancery.ledger.Harmless;
 import org.chancery.ledger.Wording;
 
 /**
- * Puts names for what a sentence about a case has as ids: elements as the model calls them, organisations as the public
- * knows them, and persons as somebody of their organisation. What has no name here stays as it is.
+ * Resolves the ids in a message about a case: elements to their model names, organisations to their public names, and
+ * persons to an anonymous member of their organisation. Unknown ids are left unchanged.
  *
- * @param definitionId the case's process; empty if it is not known
- * @param translation text of a key with parameters; the key itself if there is none
+ * @param definitionId the case's process definition; empty if unknown
+ * @param translation translates a key with parameters, or returns the key if it is unknown
  */
 public record TermNames(
         String definitionId,
@@ -26,9 +26,9 @@ public record TermNames(
         BiFunction<String, Object[], String> translation) {
 
     /**
-     * A piece of a sentence. It is text, whatever it looks like.
+     * A segment of a message. It is always plain text, never markup.
      *
-     * @param raw what the record has in its place; empty if that is what is shown
+     * @param raw the recorded value; empty if that is what is displayed
      */
     public record Piece(String shown, Optional<String> raw) {
 
@@ -42,7 +42,7 @@ public record TermNames(
         }
     }
 
-    /** The sentence, piece by piece. */
+    /** Returns the message as resolved segments. */
     public List<Piece> of(Wording sentence) {
         List<Piece> pieces = new ArrayList<>();
         List<Wording.Term> persons = new ArrayList<>();
@@ -94,12 +94,12 @@ public record TermNames(
                 : Optional.ofNullable(texts.of(definitionId, locale).get(key));
     }
 
-    /** What the model calls an element; empty if it does not. */
+    /** Returns the element's name in the model, or empty if it has none. */
     public Optional<String> element(String id) {
         return definitionId.isEmpty() ? Optional.empty() : texts.named(definitionId, id, locale);
     }
 
-    /** A flow without a name is known by where it leads. */
+    /** Names an unnamed flow by its source and target. */
     private Optional<String> way(String id) {
         return definitionId.isEmpty()
                 ? Optional.empty()
@@ -120,7 +120,7 @@ public record TermNames(
         return Optional.of(translate(key)).filter(name -> !name.equals(key));
     }
 
-    /** Written as organisation, space and role. */
+    /** Resolves an organisation and a role, separated by a space. */
     private Optional<String> officer(String written) {
         String[] parts = written.split(" ", 2);
         return parts.length < 2
@@ -129,7 +129,7 @@ public record TermNames(
                         .flatMap(office -> role(parts[1]).map(role -> translate("term.officer", office, role)));
     }
 
-    /** Who it was the ledger does not say, and must not. */
+    /** Describes a person only by organisation, since the ledger must not identify them. */
     private String person(Wording.Term term, List<Wording.Term> before) {
         boolean another = before.stream().anyMatch(one -> one.organisation().equals(term.organisation()));
         Optional<String> office = Optional.of(term.organisation())

@@ -20,7 +20,7 @@ public final class Texts implements I18NProvider {
 
     private final List<String> bundles;
 
-    /** @param bundles base names, in the order in which they are asked */
+    /** @param bundles base names, in lookup order */
     public Texts(List<String> bundles) {
         this.bundles = List.copyOf(bundles);
     }
@@ -30,7 +30,7 @@ public final class Texts implements I18NProvider {
         return List.of(CHINESE, ENGLISH);
     }
 
-    /** The text, or the key itself where there is none: seen on the screen, found by the test of the bundles. */
+    /** Returns the text, or the key if it is missing, so that the gap is visible on screen and in the bundle test. */
     @Override
     public String getTranslation(String key, Locale locale, Object... parameters) {
         return find(key, locale)
@@ -47,7 +47,7 @@ public final class Texts implements I18NProvider {
                     return Optional.of(bundle.getString(key));
                 }
             } catch (MissingResourceException none) {
-                continue; // a service may come without texts of its own
+                continue; // a service may have no texts of its own
             }
         }
         return Optional.empty();

@@ -5,7 +5,7 @@ import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.dom.Element;
 import java.util.function.Consumer;
 
-/** A check box with its label, as the browser has it. */
+/** A native checkbox with a label. */
 public class Tick extends NativeLabel {
 
     private static final long serialVersionUID = 1;
@@ -13,7 +13,7 @@ public class Tick extends NativeLabel {
     private final Element box = new Element("input");
     private final Span label = new Span();
 
-    /** @param changed is told when a person changes it */
+    /** @param changed called when the user changes the value */
     public Tick(String id, String text, Consumer<Boolean> changed) {
         addClassName("tick");
         box.setAttribute("type", "checkbox").setAttribute("id", id);
@@ -27,7 +27,7 @@ public class Tick extends NativeLabel {
         add(label);
     }
 
-    /** Its label is for those who hear the page. */
+    /** Makes the label available only to screen readers. */
     public Tick bare() {
         label.addClassName("heard-only");
         return this;
@@ -41,7 +41,7 @@ public class Tick extends NativeLabel {
         box.setProperty("checked", ticked);
     }
 
-    /** The third state: some, and not all. */
+    /** Sets the third state, for a partial selection. */
     public void setMixed(boolean mixed) {
         box.setProperty("indeterminate", mixed);
     }

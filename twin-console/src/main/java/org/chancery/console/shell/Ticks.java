@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Any of a few, as browsers offer it. */
+/** A group of native checkboxes. */
 @Tag("fieldset")
 public class Ticks extends HtmlContainer {
 
@@ -15,7 +15,7 @@ public class Ticks extends HtmlContainer {
 
     private final LinkedHashMap<String, Element> boxes = new LinkedHashMap<>();
 
-    /** @param words what is shown for a value */
+    /** @param words returns the label for a value */
     public Ticks(String legend, List<String> values, UnaryOperator<String> words) {
         addClassName("ticks");
         getElement().appendChild(new Element("legend").setText(legend));
@@ -27,7 +27,7 @@ public class Ticks extends HtmlContainer {
         });
     }
 
-    /** With what to mind, below the legend. */
+    /** Adds a hint below the legend. */
     public Ticks hinting(String hint) {
         getElement()
                 .insertChild(

@@ -6,7 +6,7 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
 
-/** How many notices or mentions wait for the reader; not there while none does. */
+/** Shows the number of unread notifications or mentions. Hidden at zero. */
 class UnreadCount extends Span {
 
     private static final long serialVersionUID = 1;
@@ -14,7 +14,7 @@ class UnreadCount extends Span {
     private final transient ToIntFunction<Actor> count;
     private final String text;
 
-    /** @param text key of the words for a number */
+    /** @param text the message key for the count */
     UnreadCount(ToIntFunction<Actor> count, String text, LiveChanges live) {
         this.count = count;
         this.text = text;
@@ -29,7 +29,7 @@ class UnreadCount extends Span {
             setText(getTranslation(text, unread));
             setVisible(unread > 0);
         } catch (EngineException cannotTell) {
-            setVisible(false); // the masthead says what ails the node; the frame must stand meanwhile
+            setVisible(false); // the page header reports the outage; the layout must still render
         }
     }
 }

@@ -1,2 +1,2 @@
-/** What every screen stands in: layouts, navigation, language and appearance, live updates, errors in plain words. */
+/** Infrastructure for all views: layouts, navigation, language, appearance, live updates and error messages. */
 package org.chancery.console.shell;

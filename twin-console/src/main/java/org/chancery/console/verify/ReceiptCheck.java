@@ -5,7 +5,7 @@ import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.Tag;
 import java.time.ZoneId;
 
-/** The element that checks receipts and pages of cases in the browser; the server only says in which language. */
+/** Verifies receipts and case proof pages in the browser. The server supplies only the language and time zone. */
 @Tag("chancery-receipt-check")
 class ReceiptCheck extends Component {
 
@@ -16,7 +16,7 @@ class ReceiptCheck extends Component {
         getElement().setAttribute("language", getLocale().getLanguage().equals("en") ? "en" : "zh-CN");
     }
 
-    /** The same program that stands in every page of a case. */
+    /** Loads the same script that is embedded in every case proof page. */
     @Override
     protected void onAttach(AttachEvent attached) {
         attached.getUI().getPage().addJavaScript("context://console/verify.js");

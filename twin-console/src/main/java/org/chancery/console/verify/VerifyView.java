@@ -8,7 +8,7 @@ import org.chancery.console.shell.OfficeTime;
 import org.chancery.console.shell.PublicLayout;
 import org.chancery.console.shell.Screen;
 
-/** Anyone may check a receipt here; it never leaves their browser. */
+/** The public page for verifying a receipt, which never leaves the browser. */
 @Route(value = "verify", layout = PublicLayout.class)
 @AnonymousAllowed
 public class VerifyView extends Screen {

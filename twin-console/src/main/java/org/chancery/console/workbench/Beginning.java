@@ -2,10 +2,10 @@ package org.chancery.console.workbench;
 
 import org.chancery.engine.ModelFiles;
 
-/** The files with which a new service begins. */
+/** Creates the initial files of a new service. */
 @FunctionalInterface
 public interface Beginning {
 
-    /** @param key and {@code office}: 2 to 20 small letters and digits, the first a letter */
+    /** @param key 2 to 20 lower-case letters and digits, starting with a letter; likewise {@code office} */
     ModelFiles files(String key, String title, String office);
 }

@@ -18,7 +18,7 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.Models;
 import org.chancery.engine.Workbench;
 
-/** What every screen of the workbench asks. */
+/** Services and lookups shared by the workbench views. */
 public record Bench(
         Engine engine,
         Texts texts,
@@ -32,12 +32,12 @@ public record Bench(
         return engine.workbench();
     }
 
-    /** Whether to offer what changes a draft; the engine decides. */
+    /** Returns whether the UI offers draft editing. The engine enforces permissions. */
     public static boolean writes(Actor actor) {
         return actor.is(Actor.Role.ANALYST) || actor.is(Actor.Role.ADMINISTRATOR);
     }
 
-    /** Who edits a draft, or what became of it. */
+    /** Describes a draft's current editor, or its state if it is not open. */
     String state(Drafts.Draft draft, Actor reader, Locale locale) {
         if (draft.state() != Drafts.State.OPEN) {
             return texts.getTranslation("workbench.state." + draft.state(), locale);
@@ -47,7 +47,7 @@ public record Bench(
                 : texts.getTranslation("workbench.editor", locale, person(draft.editor(), locale));
     }
 
-    /** @param own the draft's texts, which may name a decision in this language */
+    /** @param own the draft's texts, which may contain a localised decision name */
     public String finding(Finding finding, Map<String, String> own, Locale locale) {
         Map<String, Object> details = new HashMap<>(finding.details());
         Optional.ofNullable(own.get("decision." + details.get("decisionId")))
@@ -59,12 +59,12 @@ public record Bench(
         return people.name(personId, locale).orElseGet(() -> texts.getTranslation(people.unnamed(personId), locale));
     }
 
-    /** The newest version of a process, if there is any. */
+    /** Returns the latest version of a process, if any. */
     Optional<Edition.Deployed> inForce(String key) {
         return newest(key).map(version -> new Edition.Deployed(key, version.version()));
     }
 
-    /** The title of its newest version, or else its key. */
+    /** Returns the title of the service's latest version, or otherwise its key. */
     public String service(String key, Locale locale) {
         return newest(key)
                 .map(version -> models.of(version.definitionId(), locale).get("title"))

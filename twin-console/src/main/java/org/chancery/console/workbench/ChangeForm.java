@@ -7,7 +7,7 @@ import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
 import org.chancery.engine.Edition;
 
-/** Begins a draft with a version in force. */
+/** Creates a draft from an active version. */
 class ChangeForm extends WayToBegin {
 
     private static final long serialVersionUID = 1;

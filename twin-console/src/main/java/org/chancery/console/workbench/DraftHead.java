@@ -10,7 +10,7 @@ import com.vaadin.flow.component.html.Span;
 import org.chancery.engine.Drafts;
 import org.chancery.engine.Drafts.Draft;
 
-/** Which draft this is, who edits it, and the way to its other screens. */
+/** Shows a draft's title, its editor and the tabs for its views. */
 class DraftHead extends Div {
 
     private static final long serialVersionUID = 1;

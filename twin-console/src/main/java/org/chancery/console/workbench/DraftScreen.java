@@ -11,8 +11,8 @@ import org.chancery.console.shell.Screen;
 import org.chancery.engine.EngineException;
 
 /**
- * One screen of a draft, below its name, its editor and the tabs. The address holds the {@code draft}. When somebody else
- * changes the draft, the screen is shown anew.
+ * Base class for the views of a draft, shown below its header and tabs. The URL holds the {@code draft}. The view
+ * reloads when the draft is changed elsewhere.
  */
 public abstract class DraftScreen extends Screen implements BeforeEnterObserver {
 
@@ -37,7 +37,7 @@ public abstract class DraftScreen extends Screen implements BeforeEnterObserver 
         bench.live().refresh(this, this::follow);
     }
 
-    /** What stands below the tabs. Asked at each change of the address, and of the draft by somebody else. */
+    /** Creates the content below the tabs. Called whenever the URL changes or the draft is changed elsewhere. */
     protected abstract Component content(OpenDraft draft);
 
     @Override
@@ -47,34 +47,34 @@ public abstract class DraftScreen extends Screen implements BeforeEnterObserver 
         show();
     }
 
-    /** A parameter of the address. */
+    /** Returns a URL parameter. */
     protected final Optional<String> parameter(String name) {
         return address.getSingleParameter(name);
     }
 
-    /** Reads the draft again, and shows it. */
+    /** Reloads and displays the draft. */
     protected final void show() {
         open = new OpenDraft(
                 bench.workbench().drafts(), SignedIn.actor(), parameter("draft").orElse(""));
         retitle(t("workbench.tab." + tab.code()) + " · " + open.draft().title());
         showHead();
         Component content = content(open);
-        if (content.getParent().isEmpty()) { // an editor keeps what it has drawn
+        if (content.getParent().isEmpty()) { // leave an attached editor in place, so that it retains its state
             body.removeAll();
             body.add(content);
         }
     }
 
-    /** After this window has saved. */
+    /** Refreshes the header. Call it after this window has saved. */
     protected final void showHead() {
         head.removeAll();
         head.add(new DraftHead(bench, open, tab, this::takeOver));
     }
 
     /**
-     * Does something in the engine; a refusal is said above the content.
+     * Runs an engine command and shows any error above the content.
      *
-     * @return whether it was done
+     * @return whether it succeeded
      */
     protected final boolean attempt(Runnable act) {
         said.removeAll();
@@ -87,7 +87,7 @@ public abstract class DraftScreen extends Screen implements BeforeEnterObserver 
         }
     }
 
-    /** In place of what was said before. */
+    /** Replaces the current message. */
     protected final void say(Component notice) {
         said.removeAll();
         said.add(notice);
@@ -105,7 +105,7 @@ public abstract class DraftScreen extends Screen implements BeforeEnterObserver 
                 show();
             }
         } catch (EngineException unanswered) {
-            return; // the masthead tells of it; the next change asks again
+            return; // the page header reports the outage; the next change retries
         }
     }
 }

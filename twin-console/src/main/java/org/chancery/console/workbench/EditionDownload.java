@@ -21,7 +21,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** All files of a version or a revision, byte for byte, as one archive. The same edition gives the same archive. */
+/** Exports all files of a version or draft revision, byte for byte, as a reproducible ZIP archive. */
 @RestController
 class EditionDownload {
 
@@ -65,7 +65,7 @@ class EditionDownload {
         ByteArrayOutputStream archive = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(archive)) {
             for (Map.Entry<String, String> file : files.texts().entrySet()) {
-                // A deployment over REST may have named its files by any path; none may lead out of the folder.
+                // Files deployed over REST may have any path as their name; prevent path traversal.
                 ZipEntry entry = new ZipEntry(file.getKey().replaceAll("[/\\\\:]", "_"));
                 entry.setTimeLocal(NO_TIME);
                 zip.putNextEntry(entry);

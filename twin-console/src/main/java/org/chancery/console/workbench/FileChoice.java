@@ -10,7 +10,7 @@ import com.vaadin.flow.component.upload.UploadI18N;
 import org.chancery.console.shell.Notice;
 import org.chancery.engine.Drafts;
 
-/** Takes files, or an archive of them, and lists them with all that was done to them on the way in. */
+/** Accepts uploaded files or archives, and lists them with any conversions applied. */
 class FileChoice extends Div {
 
     private static final long serialVersionUID = 1;

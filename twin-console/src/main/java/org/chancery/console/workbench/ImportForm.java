@@ -11,7 +11,7 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 
-/** Begins a draft with files from elsewhere. Those of a service in force are laid over its own. */
+/** Creates a draft from imported files. For an active service, they are applied on top of its existing files. */
 class ImportForm extends WayToBegin {
 
     private static final long serialVersionUID = 1;
@@ -50,7 +50,7 @@ class ImportForm extends WayToBegin {
         try {
             drafts.save(actor, new Edition.Drafted(id, 1), files, Set.of());
         } catch (EngineException.NotPermitted refused) {
-            drafts.discard(actor, id); // else each try would leave an import that holds none of the files
+            drafts.discard(actor, id); // otherwise each attempt would leave a draft without the imported files
             throw refused;
         }
         return id;

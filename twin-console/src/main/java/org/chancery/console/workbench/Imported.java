@@ -12,14 +12,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.chancery.engine.Drafts;
 
-/** Files on their way into a draft. Immutable. */
+/** An immutable set of files to be imported into a draft. */
 record Imported(SortedMap<String, ImportedFile> files) {
 
     static final Imported NOTHING = new Imported(new TreeMap<>());
 
     private static final Pattern OURS = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
 
-    /** Its message is the key of a text, after {@code workbench.import.}. */
+    /** Thrown if a file cannot be imported. The message is a key without the prefix {@code workbench.import.}. */
     static final class Unusable extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -28,7 +28,7 @@ record Imported(SortedMap<String, ImportedFile> files) {
         }
     }
 
-    /** These and one more, or all that an archive holds of models, whatever its folders. */
+    /** Returns a copy with one more file, or with all model files of an archive, ignoring its directories. */
     Imported with(String name, byte[] content) throws Unusable {
         SortedMap<String, ImportedFile> more = new TreeMap<>(files);
         if (name.endsWith(".zip")) {
@@ -46,7 +46,7 @@ record Imported(SortedMap<String, ImportedFile> files) {
         return new Imported(more);
     }
 
-    /** What is passed over counts too: it is unpacked all the same. */
+    /** Skipped entries count towards the size limit, since they are also decompressed. */
     private static Map<String, ImportedFile> unpack(byte[] archive) throws Unusable {
         Map<String, ImportedFile> found = new TreeMap<>();
         int room = Drafts.MOST_BYTES;
@@ -81,7 +81,7 @@ record Imported(SortedMap<String, ImportedFile> files) {
         return texts;
     }
 
-    /** The key of the main process: the first that is applied for, else the first that can run, else the first. */
+    /** Returns the main process's key: the first with a start form, else the first executable one, else the first. */
     Optional<String> service() {
         return files.values().stream()
                 .flatMap(file -> file.processes().stream())

@@ -16,10 +16,10 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * A file from another tool as a draft keeps it: in UTF-8, with the extensions of Camunda 7's kin under the one namespace
- * that the engine reads. Nothing else is touched.
+ * A file from another tool, converted to UTF-8 and with the extension namespaces of Camunda 7's relatives mapped to the
+ * one that the engine reads. Nothing else is changed.
  *
- * @param remarks what was done to it, and what its reader should know
+ * @param remarks the conversions applied, and warnings for the user
  */
 record ImportedFile(String text, List<Remark> remarks) {
 
@@ -37,7 +37,7 @@ record ImportedFile(String text, List<Remark> remarks) {
 
     private static final int LONGEST_DECLARATION = 200;
 
-    /** @param code key of its text, after {@code workbench.import.} */
+    /** @param code the message key without the prefix {@code workbench.import.} */
     record Remark(String code, String detail) {}
 
     record Process(String key, boolean executable, boolean hasStartForm) {}
@@ -91,7 +91,7 @@ record ImportedFile(String text, List<Remark> remarks) {
         }
     }
 
-    /** Those that stand before the first mistake of its XML; none if it is no BPMN. */
+    /** Returns the processes that precede the first XML error; none if the file is not BPMN. */
     List<Process> processes() {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
@@ -104,7 +104,7 @@ record ImportedFile(String text, List<Remark> remarks) {
                 }
             }
         } catch (XMLStreamException malformed) {
-            return found; // the checks name it
+            return found; // the checks report the error
         }
         return found;
     }

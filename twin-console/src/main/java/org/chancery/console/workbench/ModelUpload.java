@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.util.function.BiConsumer;
 import org.chancery.engine.Drafts;
 
-/** Takes files into memory, within limits that hold whatever the browser was told. */
+/** Reads uploads into memory, enforcing the size limits on the server. */
 final class ModelUpload implements UploadHandler {
 
     private static final long serialVersionUID = 1;
@@ -15,7 +15,7 @@ final class ModelUpload implements UploadHandler {
     private final transient BiConsumer<String, byte[]> taken;
     private final transient Runnable tooBig;
 
-    /** Both are called within the screen's own thread. */
+    /** Both callbacks run on the UI thread. */
     ModelUpload(BiConsumer<String, byte[]> taken, Runnable tooBig) {
         this.taken = taken;
         this.tooBig = tooBig;
@@ -25,7 +25,7 @@ final class ModelUpload implements UploadHandler {
     public void handleUploadRequest(UploadEvent event) throws IOException {
         byte[] content;
         try (InputStream in = event.getInputStream()) {
-            content = in.readNBytes(Drafts.MOST_BYTES + 1); // never more, whatever length was announced
+            content = in.readNBytes(Drafts.MOST_BYTES + 1); // ignore the declared length
         }
         if (content.length > Drafts.MOST_BYTES) {
             event.reject("too big");

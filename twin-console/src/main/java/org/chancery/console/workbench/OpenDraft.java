@@ -13,7 +13,7 @@ import org.chancery.engine.Drafts.Draft;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
 
-/** A draft as one window has it: the revision that it shows, and saves upon. For that window's thread. */
+/** A draft as opened in one window: the revision that it displays and saves on top of. Confined to its UI thread. */
 public final class OpenDraft {
 
     private final Drafts drafts;
@@ -44,7 +44,7 @@ public final class OpenDraft {
         return files;
     }
 
-    /** What it began with; no files for a new service. */
+    /** Returns the files that the draft started from; none for a new service. */
     public ModelFiles base() {
         return drafts.base(actor, id());
     }
@@ -53,27 +53,27 @@ public final class OpenDraft {
         return draft.state() == Drafts.State.OPEN && draft.editor().equals(actor.personId());
     }
 
-    /** The service's own texts in this language; none if that file is missing or cannot be read. */
+    /** Returns the service's texts in this language; empty if the file is missing or unreadable. */
     public Map<String, String> texts(Locale locale) {
         return texts(files, draft.service(), locale);
     }
 
-    /** The same of any edition. */
+    /** Returns a service's texts in this language from the files of any revision. */
     public static Map<String, String> texts(ModelFiles files, String service, Locale locale) {
         String file = service + (locale.getLanguage().equals("en") ? "_en" : "_zh_CN") + ".properties";
         Properties texts = new Properties();
         try {
             texts.load(new StringReader(files.texts().getOrDefault(file, "")));
         } catch (IOException | IllegalArgumentException unreadable) {
-            return Map.of(); // the checks name it
+            return Map.of(); // the checks report the error
         }
         return texts.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, texts::getProperty));
     }
 
     /**
-     * Saves a revision. An earlier attempt whose answer was lost does not stand in the way.
+     * Saves a revision. Safe to retry if the response to an earlier attempt was lost.
      *
-     * @throws EngineException if it was refused; this still shows what it showed
+     * @throws EngineException if the save is rejected; this object is unchanged
      */
     public void save(Map<String, String> written, Set<String> removed) {
         try {
@@ -88,7 +88,7 @@ public final class OpenDraft {
         files = drafts.files(actor, draft.last());
     }
 
-    /** Whether somebody has saved, taken over or closed it since. */
+    /** Returns whether the draft has since been saved, taken over or closed elsewhere. */
     boolean isBehind() {
         return !drafts.draft(actor, id()).equals(draft);
     }

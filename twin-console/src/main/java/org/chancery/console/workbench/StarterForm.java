@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.chancery.console.access.SignedIn;
 import org.chancery.console.shell.Field;
 
-/** Begins a new service with the files of a {@link Beginning}. */
+/** Creates a draft of a new service from a {@link Beginning}. */
 class StarterForm extends WayToBegin {
 
     private static final long serialVersionUID = 1;

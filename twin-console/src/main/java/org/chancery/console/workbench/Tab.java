@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The screens of a draft, in the order of the work. Each has the route {@code workbench/NAME}. */
+/** The views of a draft, in workflow order. Each has the route {@code workbench/NAME}. */
 public enum Tab {
     EDIT,
     CHECKS,
@@ -20,7 +20,7 @@ public enum Tab {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** @param more further parameters: a name, its value, a name, … */
+    /** @param more additional parameters, as alternating names and values */
     public String address(String draft, String... more) {
         Map<String, List<String>> parameters = new LinkedHashMap<>(Map.of("draft", List.of(draft)));
         for (int i = 0; i < more.length; i += 2) {

@@ -23,14 +23,14 @@ import org.chancery.engine.Drafts;
 import org.chancery.engine.Drafts.Revision;
 import org.chancery.engine.Edition;
 
-/** A draft's revisions, to compare, restore and name; and the draft as a whole: out, in, or away. */
+/** Lists a draft's revisions to compare, restore or name, and offers to export, import into or discard the draft. */
 @Route("workbench/timeline")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class TimelineView extends DraftScreen {
 
     private static final long serialVersionUID = 1;
 
-    /** Older ones are listed if they have a name, or if the address asks for {@code all}. */
+    /** Older revisions are listed only if they are named, or if the URL contains {@code all}. */
     private static final int LATEST = 30;
 
     private static final int FILES_NAMED = 3;

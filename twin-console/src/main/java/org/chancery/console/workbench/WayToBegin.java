@@ -8,7 +8,7 @@ import com.vaadin.flow.component.html.Section;
 import org.chancery.console.shell.Field;
 import org.chancery.engine.Drafts;
 
-/** One of the ways to a new draft: what it is for, what it asks, and its button. */
+/** Base class of the forms that create a draft. Each has a description, input fields and a submit button. */
 abstract class WayToBegin extends Section {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +19,7 @@ abstract class WayToBegin extends Section {
     private final String name;
     private final Paragraph problem = new Paragraph();
 
-    /** @param name of its texts, after {@code workbench.} */
+    /** @param name the prefix of the form's message keys, after {@code workbench.} */
     WayToBegin(String name) {
         this.name = name;
         getElement().setAttribute("data-way", name);
@@ -37,7 +37,7 @@ abstract class WayToBegin extends Section {
 
     abstract void begin();
 
-    /** Adds a field of one line. */
+    /** Adds a single-line text field. */
     final Field line(String key, String hint) {
         Field field = Field.line(name + "-" + key, text(key), hint);
         field.control().setAttribute("maxlength", String.valueOf(Drafts.LONGEST_NAME));
@@ -45,7 +45,7 @@ abstract class WayToBegin extends Section {
         return field;
     }
 
-    /** Whether the field holds what it must; if not, says what that is and goes there. */
+    /** Returns whether the value matches the pattern. If not, shows an error and focuses the field. */
     final boolean holds(Field field, String pattern, String key) {
         boolean fits = field.value().matches(pattern);
         field.control().setAttribute("aria-invalid", String.valueOf(!fits));

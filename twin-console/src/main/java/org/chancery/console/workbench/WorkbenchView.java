@@ -26,7 +26,7 @@ import org.chancery.engine.Edition;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.Models;
 
-/** Where an analyst begins: the drafts under way, and the three ways to a new one. */
+/** The analyst's start page: the list of drafts and the three forms that create one. */
 @Route("workbench")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class WorkbenchView extends Screen {
@@ -68,7 +68,7 @@ public class WorkbenchView extends Screen {
                 .toList();
     }
 
-    /** @param beginning gives the id of the draft that it has begun */
+    /** @param beginning creates a draft and returns its id */
     private void open(Supplier<String> beginning) {
         said.removeAll();
         try {
@@ -81,7 +81,7 @@ public class WorkbenchView extends Screen {
     private void showDrafts() {
         List<Draft> all = bench.workbench().drafts().list(actor);
         if (all.equals(shown)) {
-            return; // drawing them again would take the focus
+            return; // rendering again would lose the keyboard focus
         }
         shown = all;
         drafts.removeAll();

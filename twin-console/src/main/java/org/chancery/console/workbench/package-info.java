@@ -1,2 +1,2 @@
-/** The analyst's workbench: the list of drafts, and the frame in which each screen of a draft hangs. */
+/** The analyst's workbench: the draft list and the layout shared by all views of a draft. */
 package org.chancery.console.workbench;

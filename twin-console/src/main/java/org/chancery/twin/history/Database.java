@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 
-/** One connection with a transaction that is always open. Not for several threads. */
+/** A single SQLite connection with a transaction that is always open. Not thread-safe. */
 final class Database implements AutoCloseable {
 
     private final Connection connection;
@@ -29,11 +29,14 @@ final class Database implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
-    /** Its folder is for its owner alone: it has in clear what the ledger seals under the group's key. */
+    /**
+     * Opens the file in an owner-only directory, because it holds plaintext that the ledger encrypts with the group
+     * key.
+     */
     Database(Path file) {
         SQLiteConfig config = new SQLiteConfig();
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
-        // What a power cut takes is read from the ledger again.
+        // Data lost in a power failure is replayed from the ledger.
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setCacheSize(-16 * 1024);
         config.setGetGeneratedKeys(false);
@@ -121,7 +124,7 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** A full disk or a lock is no reason to throw the file away; a missing table or a page that makes no sense is. */
+    /** Distinguishes corruption (a missing table, an invalid page) from transient errors (a full disk, a lock). */
     private static RuntimeException failure(SQLException e) {
         return switch (SQLiteErrorCode.getErrorCode(e.getErrorCode())) {
             case SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_ERROR, SQLITE_CONSTRAINT -> new History.Damaged(e);
@@ -129,7 +132,7 @@ final class Database implements AutoCloseable {
         };
     }
 
-    /** What was not committed is dropped. */
+    /** Closes the connection, discarding uncommitted changes. */
     @Override
     public void close() {
         try {

@@ -18,9 +18,9 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.journal.EventFormat;
 
 /**
- * What the journal has told, ordered for questions. It is written in <i>chapters</i>: each is one transaction and ends with
- * a snapshot of the city, so a node that was killed reads one chapter again, and a past moment is a snapshot and part of
- * one chapter. The open chapter is part of every answer. Thread-safe.
+ * Stores the journal's events, indexed for queries. Data is written in <i>segments</i>, each one transaction that ends
+ * with a snapshot of the city. A killed node therefore replays one segment, and a past state is a snapshot plus part of
+ * one segment. Queries include the open segment. Thread-safe.
  *
  * <p>Every method may throw {@link Damaged} or {@link Unavailable}.
  */
@@ -44,43 +44,43 @@ public final class History implements AutoCloseable {
             create table personal (id primary key, entry) without rowid;
             """;
 
-    /** Changes with all that the file's meaning rests on; a file of another layout is made anew. */
+    /** Derived from everything the file format depends on. A file with another version is rebuilt. */
     private static final int LAYOUT = (TABLES + List.of(Quality.values())).hashCode() | 1;
 
     private static final String CHAPTER = "select size, last, known, described, reported from chapters ";
 
-    /** The file is not what was written. Remedy: {@link #delete} it. */
+    /** Thrown if the file is corrupt. To recover, {@link #delete} it. */
     public static final class Damaged extends RuntimeException {
         public Damaged(Throwable cause) {
             super(cause);
         }
     }
 
-    /** The file cannot be used now, on a full disk for instance. Remedy: open it again. */
+    /** Thrown if the file is temporarily unusable, for example on a full disk. To recover, reopen it. */
     public static final class Unavailable extends RuntimeException {
         Unavailable(Throwable cause) {
             super(cause);
         }
     }
 
-    /** @param entry of the journal, which has it */
+    /** @param entry the index of the journal entry that contains the reading */
     public record Placed(long entry, Reading reading) {}
 
     /**
-     * A chapter's end.
+     * The end of a segment.
      *
-     * @param size of the journal then
-     * @param last id of its last entry
-     * @param known the time of its last batch
-     * @param described number of the {@link #snapshot} of the entities
-     * @param reported that of what they reported and were ordered
+     * @param size the journal size at that point
+     * @param last the id of the last entry
+     * @param known the time of the last batch
+     * @param described the number of the entity snapshot, see {@link #snapshot}
+     * @param reported the number of the snapshot of readings and commands
      */
     public record Chapter(long size, UUID last, Instant known, long described, long reported) {}
 
     private final Database database;
     private final Readings readings;
 
-    /** Opens the one in this folder, or begins it. */
+    /** Opens the store in this directory, creating it if missing. */
     public History(Path folder) {
         database = new Database(folder.resolve(FILE));
         readings = new Readings(database);
@@ -99,12 +99,12 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** Of one that is closed. */
+    /** Deletes the store, which must be closed. */
     public static void delete(Path folder) {
         Database.delete(folder.resolve(FILE));
     }
 
-    /** @param known never before that of an earlier entry */
+    /** @param known must not be before the time of an earlier entry */
     public synchronized void add(long entry, Instant known, List<Event> events) {
         long millis = known.toEpochMilli();
         database.change("insert into entries values (?, ?)", millis, entry);
@@ -147,7 +147,11 @@ public final class History implements AutoCloseable {
         }
     }
 
-    /** Keeps events that make a part of the city. @return their number as a {@link #snapshot} */
+    /**
+     * Stores events that rebuild part of the city state.
+     *
+     * @return the number to pass to {@link #snapshot}
+     */
     public long keep(List<Event> snapshot) {
         byte[] packed = EventFormat.writeAll(snapshot);
         synchronized (this) {
@@ -181,7 +185,7 @@ public final class History implements AutoCloseable {
         database.commit();
     }
 
-    /** The last one that ended when the journal had at most so many entries. */
+    /** Finds the last segment that ended at or before this journal size. */
     public synchronized Optional<Chapter> chapter(long size) {
         return database.first(
                 CHAPTER + "where size <= ? order by size desc limit 1",
@@ -194,7 +198,7 @@ public final class History implements AutoCloseable {
                 size);
     }
 
-    /** The size of the journal up to its last batch at this moment. */
+    /** Returns the journal size up to the last batch recorded by this time. */
     public synchronized long sizeAt(Instant moment) {
         return database.first(
                         "select entry + 1 from entries where known <= ? order by known desc, entry desc limit 1",
@@ -203,7 +207,7 @@ public final class History implements AutoCloseable {
                 .orElse(0L);
     }
 
-    /** The entries in {@code [from, to)} that were added, all known from {@code since} to {@code moment}. */
+    /** Returns the stored entries in {@code [from, to)} recorded between {@code since} and {@code moment}. */
     public synchronized List<Long> entries(long from, long to, Instant since, Instant moment) {
         return database.all(
                 "select entry from entries where known between ? and ? and entry >= ? and entry < ? order by known, entry",
@@ -219,7 +223,7 @@ public final class History implements AutoCloseable {
                 "select known from entries order by known limit 1", row -> Instant.ofEpochMilli(row.getLong(1)));
     }
 
-    /** All that were ever described as personal, each with the first entry that did. */
+    /** Returns every entity ever marked personal, with the first entry that marked it. */
     public synchronized List<Map.Entry<String, Long>> personal() {
         return database.all("select id, entry from personal", row -> Map.entry(row.getString(1), row.getLong(2)));
     }
@@ -230,7 +234,10 @@ public final class History implements AutoCloseable {
                 : readings.between(new Series(device, attribute), ceiling(from), ceiling(until), most);
     }
 
-    /** @param device empty for all @param personal whether those of personal devices are among them */
+    /**
+     * @param device empty for all devices
+     * @param personal whether to include faults of personal devices
+     */
     public synchronized List<Fault> faults(String device, Instant from, Instant until, int most, boolean personal) {
         return database.all(
                 "select event from faults where " + (device.isEmpty() ? "?1 = ''" : "device = ?1")
@@ -270,7 +277,7 @@ public final class History implements AutoCloseable {
         return ((Event.Kept) EventFormat.readAll(kept).getFirst()).text().orElseThrow();
     }
 
-    /** In milliseconds, also of {@link Instant#MIN} and {@link Instant#MAX}. */
+    /** Converts to epoch milliseconds without overflow, even for {@link Instant#MIN} and {@link Instant#MAX}. */
     private static long floor(Instant instant) {
         long limit = Long.MAX_VALUE / 1000 - 1;
         return Math.clamp(instant.getEpochSecond(), -limit, limit) * 1000 + instant.getNano() / 1_000_000;
@@ -280,7 +287,7 @@ public final class History implements AutoCloseable {
         return floor(instant) + (instant.getNano() % 1_000_000 == 0 ? 0 : 1);
     }
 
-    /** The open chapter is dropped. */
+    /** Closes the store, discarding the open segment. */
     @Override
     public synchronized void close() {
         database.close();

@@ -15,15 +15,18 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.history.History.Placed;
 
 /**
- * All readings. Those of the open chapter are in memory; at its end each series gets one row, behind all others. A row for
- * each reading, by device and time, would change a page for each device with every commit. Not for several threads.
+ * Stores readings. The open segment is buffered in memory; when it ends, one row per series is appended. One row per
+ * reading, keyed by device and time, would dirty a page per device on every commit. Not thread-safe.
  */
 final class Readings {
 
-    /** A chapter's span leaves out what is further than this from its time, or one wrong clock would widen them all. */
+    /**
+     * Readings further than this from their arrival are left out of a segment's span, so that one wrong clock does not
+     * widen every span.
+     */
     private static final long NEAR = Duration.ofHours(1).toMillis();
 
-    /** The same reading twice is one. */
+    /** Orders by time. Identical readings compare equal, which deduplicates them. */
     private static final Comparator<Placed> BY_TIME = Comparator.comparing(
                     (Placed one) -> one.reading().at())
             .thenComparingLong(one -> one.reading().sequence())
@@ -39,7 +42,7 @@ final class Readings {
         this.database = database;
     }
 
-    /** @param known when it came, in milliseconds */
+    /** @param known the arrival time, in epoch milliseconds */
     void add(long entry, long known, Reading reading) {
         Run run = open.computeIfAbsent(new Series(reading.device(), reading.attribute()), series -> new Run());
         run.add(entry, reading);
@@ -80,7 +83,7 @@ final class Readings {
         return number(series).orElseThrow();
     }
 
-    /** The newest {@code most} from inclusive until exclusive, in milliseconds; oldest first. */
+    /** Returns the newest readings in {@code [from, until)} (epoch milliseconds), up to the limit; oldest first. */
     List<Placed> between(Series series, long from, long until, int most) {
         NavigableSet<Placed> newest = new TreeSet<>(BY_TIME);
         Optional.ofNullable(open.get(series))

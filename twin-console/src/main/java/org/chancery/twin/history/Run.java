@@ -9,7 +9,7 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.journal.Packer;
 import org.chancery.twin.journal.Unpacker;
 
-/** The readings of one series in one chapter, each told by how it differs from the one before. Not for several threads. */
+/** The delta-encoded readings of one series in one segment. Not thread-safe. */
 final class Run {
 
     private static final Quality[] QUALITIES = Quality.values();
@@ -21,7 +21,7 @@ final class Run {
     long earliest = Long.MAX_VALUE;
     long latest = Long.MIN_VALUE;
 
-    /** Whether a reading is far from the time at which it came. */
+    /** True if any reading's timestamp is far from its arrival time. */
     boolean strays;
 
     void add(long inEntry, Reading reading) {
@@ -35,7 +35,7 @@ final class Run {
         latest = Math.max(latest, millis);
     }
 
-    /** Of the reading that was added last, in milliseconds. */
+    /** Returns the time of the last added reading, in epoch milliseconds. */
     long at() {
         return at;
     }
@@ -44,7 +44,7 @@ final class Run {
         return out.packed();
     }
 
-    /** SQLite would not notice a changed byte within a value. */
+    /** Computes a CRC, because SQLite does not detect a changed byte within a value. */
     static int checksum(byte[] packed) {
         CRC32 sum = new CRC32();
         sum.update(packed);

@@ -1,4 +1,4 @@
 package org.chancery.twin.history;
 
-/** What one device reports of one attribute. */
+/** Identifies the time series of one attribute of one device. */
 record Series(String device, String attribute) {}

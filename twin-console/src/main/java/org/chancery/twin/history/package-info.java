@@ -1,5 +1,5 @@
 /**
- * The city's past in one SQLite file (ADR 0049), which is this node's alone and can always be made again from the journal.
- * The only package that knows SQLite.
+ * The city's history in one node-local SQLite file (ADR 0049), which can always be rebuilt from the journal. The only
+ * package that uses SQLite.
  */
 package org.chancery.twin.history;

@@ -2,26 +2,29 @@ package org.chancery.twin.ingest;
 
 import java.net.URI;
 
-/** The twin's end of MQTT. It puts publishes into the {@link Inbox} while it is open. Thread-safe; nothing waits long. */
+/**
+ * The twin's MQTT endpoint. While open, it puts publishes into the {@link Inbox}. Thread-safe; no method blocks for
+ * long.
+ */
 interface Broker extends AutoCloseable {
 
     URI address();
 
-    /** Takes publishes from now on, or tries to. Called again and again while this node leads and it is not open. */
+    /** Tries to start accepting publishes. Called repeatedly on the leader until the broker is open. */
     void open();
 
     boolean isOpen();
 
-    /** Takes none any more. Those that were not acknowledged will be delivered again, here or elsewhere. */
+    /** Stops accepting publishes. Unacknowledged ones will be redelivered, to this node or another. */
     void shut();
 
-    /** Sends a line to a device or a gateway, if it listens. */
+    /** Sends a line to a device or gateway, if it is subscribed. */
     void send(String login, String line);
 
-    /** Its key has ended. */
+    /** Disconnects a client whose key is no longer valid. */
     void hangUp(String login);
 
-    /** How a gateway within this process logs in. */
+    /** Returns the connection settings for an in-process gateway. */
     Dial dial(String login, DeviceKey key);
 
     @Override

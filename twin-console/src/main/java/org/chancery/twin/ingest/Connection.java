@@ -36,8 +36,8 @@ import org.chancery.twin.ingest.Inbox.Parcel;
 import org.chancery.twin.ingest.Keyring.Holder;
 
 /**
- * One client of the {@link EmbeddedBroker}, on that one's thread. It may publish to one topic and subscribe to one, both
- * named by its login. Sections are those of MQTT 5.
+ * Handles one client of the {@link EmbeddedBroker}, on the broker's thread. A client may publish to one topic and
+ * subscribe to one, both named after its login. Section numbers refer to MQTT 5.
  */
 final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
 
@@ -48,7 +48,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
     private final Channel channel;
     private final Future<?> dawdling;
 
-    /** Null until it has logged in. */
+    /** Null until the client has logged in. */
     private Holder holder;
 
     private String clientId = "";
@@ -76,7 +76,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
                 .schedule(() -> end(Disconnect.MAXIMUM_CONNECT_TIME), SECONDS_TO_LOG_IN, TimeUnit.SECONDS);
     }
 
-    /** Empty until it has logged in. */
+    /** Returns the login, or an empty string before authentication. */
     String login() {
         return holder == null ? "" : holder.id();
     }
@@ -97,7 +97,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         }
         MqttMessageType type = message.fixedHeader().messageType();
         if ((holder == null) != (type == MqttMessageType.CONNECT) || !channel.isWritable()) {
-            end(Disconnect.PROTOCOL_ERROR); // out of turn, or it reads no answers and would have them pile up here
+            end(Disconnect.PROTOCOL_ERROR); // out of order, or the client is not reading and responses would pile up
             return;
         }
         switch (type) {
@@ -112,7 +112,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         }
     }
 
-    /** 3.1. */
+    /** Handles CONNECT (3.1). */
     private void connect(MqttConnectMessage connect) {
         five = connect.variableHeader().version() == MqttVersion.MQTT_5.protocolLevel();
         Optional<Holder> claimed =
@@ -122,7 +122,8 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
             turnAway(Packets.unavailable(five));
         } else if (claimed.isEmpty() || !DeviceKey.same(claimed.get().key().password(), new String(password, UTF_8))) {
             Fault.Kind kind = claimed.isEmpty() ? Fault.Kind.UNKNOWN_DEVICE : Fault.Kind.FORGED;
-            // Of no device: anybody can do this, and must not fill a device's page or have an inspector sent to it.
+            // Not attributed to a device: an anonymous client must not be able to flood its page or trigger an
+            // inspection.
             parts.faults()
                     .note(
                             "",
@@ -148,7 +149,10 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         leave(false);
     }
 
-    /** 3.3. Whoever finds no room is not read from until all that they sent is committed: TCP holds them back. */
+    /**
+     * Handles PUBLISH (3.3). If the queue is full, stops reading until all of this client's messages are committed, so
+     * TCP applies backpressure.
+     */
     private void publish(MqttPublishMessage publish) {
         MqttQoS quality = publish.fixedHeader().qosLevel();
         Optional<Disconnect> unoffered = Packets.unoffered(publish, five);
@@ -185,7 +189,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         }
     }
 
-    /** 3.8. */
+    /** Handles SUBSCRIBE (3.8). */
     private void subscribe(MqttSubscribeMessage subscribe) {
         if (subscribe.payload().topicSubscriptions().isEmpty()) {
             end(Disconnect.PROTOCOL_ERROR);
@@ -203,7 +207,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         channel.writeAndFlush(answer.build());
     }
 
-    /** 3.10. */
+    /** Handles UNSUBSCRIBE (3.10). */
     private void unsubscribe(MqttUnsubscribeMessage unsubscribe) {
         if (unsubscribe.payload().topics().contains(Line.DOWN + login())) {
             listening = Optional.empty();
@@ -211,7 +215,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         channel.writeAndFlush(Packets.unsubscribed(unsubscribe, five));
     }
 
-    /** What it cannot take now is left out: an order is sent until it is answered. */
+    /** Sends a line, or drops it if the client cannot receive now. Commands are resent until answered. */
     void send(String line) {
         if (listening.isEmpty() || !channel.isWritable() || sendable <= 0) {
             return;
@@ -226,7 +230,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
                 .build());
     }
 
-    /** Ends it if the key with which it logged in has ended. */
+    /** Disconnects the client if the key it logged in with is no longer valid. */
     void checkKey() {
         if (parts.keys()
                 .find(login())
@@ -243,7 +247,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         end(reason);
     }
 
-    /** 4.13; version 3.1.1 has no way to say why. */
+    /** Disconnects with a reason code (4.13). MQTT 3.1.1 cannot carry one. */
     void end(Disconnect reason) {
         if (five && holder != null && !ended) {
             channel.writeAndFlush(MqttMessageBuilders.disconnect()
@@ -274,7 +278,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         }
     }
 
-    /** Anybody can cause a failed handshake or a reset, so they fill no log. */
+    /** Closes without logging, because any client can cause a failed handshake or a reset. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof TooLongFrameException) {
@@ -283,7 +287,7 @@ final class Connection extends SimpleChannelInboundHandler<MqttMessage> {
         leave(true);
     }
 
-    /** A whole packet of which the decoder makes nothing has a length within it that reaches beyond its end. */
+    /** Rejects a complete packet that decodes to nothing, which means that a length field points beyond its end. */
     private final class OneMessageEach extends ChannelInboundHandlerAdapter {
 
         @Override

@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A device's key for HMAC-SHA-256 (RFC 2104): the 64 characters as they were shown, not decoded. For any thread. */
+/** A device's HMAC-SHA-256 key (RFC 2104): the 64 characters as displayed, not decoded. Thread-safe. */
 public final class DeviceKey {
 
     private static final String HMAC = "HmacSHA256";
@@ -20,12 +20,12 @@ public final class DeviceKey {
         key = new SecretKeySpec(text.getBytes(UTF_8), HMAC);
     }
 
-    /** For the broker, which cannot make the key of it. No line is the word that it signs. */
+    /** Derives the broker password, which does not reveal the key. The signed word is never a valid message. */
     public String password() {
         return sign("login");
     }
 
-    /** In lower-case hexadecimal. */
+    /** Returns the HMAC in lower-case hexadecimal. */
     String sign(String text) {
         Mac mac = MAC.get();
         try {
@@ -36,7 +36,7 @@ public final class DeviceKey {
         return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
     }
 
-    /** Takes the same time however much of it is right. */
+    /** Compares in constant time, to prevent timing attacks. */
     static boolean same(String expected, String shown) {
         return MessageDigest.isEqual(expected.getBytes(UTF_8), shown.getBytes(UTF_8));
     }

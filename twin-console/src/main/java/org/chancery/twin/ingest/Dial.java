@@ -6,10 +6,10 @@ import com.hivemq.client.mqtt.MqttClientSslConfig;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
 
-/** Where a client connects, and as whom. */
+/** The endpoint and credentials of an MQTT client. */
 record Dial(String host, int port, MqttClientSslConfig tls, String user, String password) {
 
-    /** One for a single connection: what fails on it does not go out later, behind newer messages. */
+    /** Creates a client for a single connection, so that failed messages are not resent after newer ones. */
     Mqtt5AsyncClient client(String id) {
         return Mqtt5Client.builder()
                 .identifier(id)

@@ -32,9 +32,9 @@ import org.chancery.twin.IntakeConfig;
 import org.chancery.twin.IntakeConfig.Identity;
 
 /**
- * MQTT 5 and 3.1.1 for devices, over Netty's codec. It routes nothing between its clients and keeps nothing for them, and
- * so it can do what no broker for all purposes does: acknowledge a publish only when the journal has it. All its state
- * belongs to its one thread.
+ * An MQTT 5 and 3.1.1 broker for devices, built on Netty's codec. It neither routes between clients nor stores messages
+ * for them. Unlike a general-purpose broker, it can therefore acknowledge a publish only after the journal has
+ * committed it. All state is confined to one thread.
  */
 final class EmbeddedBroker implements Broker {
 
@@ -42,7 +42,7 @@ final class EmbeddedBroker implements Broker {
     private static final int MOST_STRANGERS = 2_000;
     private static final int MOST_OF_ONE_LOGIN = 4;
 
-    /** What its connections work with. */
+    /** The dependencies shared by all connections. */
     record Parts(Keyring keys, Inbox inbox, Faults faults, InstantSource clock) {}
 
     private final Parts parts;
@@ -56,7 +56,7 @@ final class EmbeddedBroker implements Broker {
     private final SequencedSet<Connection> strangers = new LinkedHashSet<>();
     private volatile boolean open;
 
-    /** @throws IllegalStateException if it cannot listen there */
+    /** @throws IllegalStateException if the address cannot be bound */
     EmbeddedBroker(IntakeConfig.Embedded config, Path folder, Parts parts) {
         this.parts = parts;
         this.host = config.host();
@@ -86,7 +86,10 @@ final class EmbeddedBroker implements Broker {
         bound = (InetSocketAddress) listening.channel().localAddress();
     }
 
-    /** The stranger who has dawdled longest makes room, so that idle sockets keep no device out. */
+    /**
+     * Accepts a connection. At the limit, evicts the oldest unauthenticated one, so idle sockets cannot lock devices
+     * out.
+     */
     private void accept(Channel channel, SslContext tls) {
         if (all.size() - strangers.size() >= MOST_CONNECTIONS) {
             channel.close();
@@ -100,10 +103,13 @@ final class EmbeddedBroker implements Broker {
         strangers.add(connection);
     }
 
-    /** A client's id takes over only within its login (MQTT 5, 3.1.4): nobody throws another device out. */
+    /**
+     * Registers a client. Session takeover (MQTT 5, 3.1.4) applies only within a login, so no client can evict another
+     * device.
+     */
     void entered(Connection connection) {
         strangers.remove(connection);
-        if (!of(connection.login()).isEmpty()) { // that one may be dead, and its device the first to know
+        if (!of(connection.login()).isEmpty()) { // the existing connection may be dead, and the device may have noticed first
             breaks.merge(connection.login(), 1L, Long::sum);
         }
         for (Connection other : of(connection.login())) {
@@ -115,7 +121,7 @@ final class EmbeddedBroker implements Broker {
         byLogin.computeIfAbsent(connection.login(), login -> new ArrayList<>(1)).add(connection);
     }
 
-    /** @param broken whether acknowledgements may have been lost with it */
+    /** @param broken whether acknowledgements may have been lost */
     void left(Connection connection, boolean broken) {
         all.remove(connection);
         strangers.remove(connection);
@@ -165,7 +171,7 @@ final class EmbeddedBroker implements Broker {
         later(() -> of(login).forEach(Connection::checkKey));
     }
 
-    /** The certificate is the very one that it serves, so its names need not fit. */
+    /** Pins the broker's own certificate, so host name verification is not needed. */
     @Override
     public Dial dial(String login, DeviceKey key) {
         return new Dial(
@@ -178,7 +184,7 @@ final class EmbeddedBroker implements Broker {
                 key.password());
     }
 
-    /** On its thread; not at all once it is closed, when there is nobody to tell. */
+    /** Runs a task on the broker's thread. After close, the task is dropped, since no clients remain. */
     void later(Runnable work) {
         try {
             thread.execute(work);

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Another's broker, as its client. All nodes share one session, so that the broker keeps for the next leader what the
- * last has not acknowledged. What the broker drops, having acknowledged it to a device, shows as a gap.
+ * A client of an external MQTT broker. All nodes share one session, so the broker retains unacknowledged messages for
+ * the next leader. Messages that the broker drops after acknowledging them to a device appear as gaps.
  */
 final class ExternalBroker implements Broker {
 
@@ -33,7 +33,7 @@ final class ExternalBroker implements Broker {
     private static final Duration SESSION_LASTS = Duration.ofDays(7);
     private static final Duration TRY_AGAIN = Duration.ofSeconds(1);
 
-    /** Publishes that the broker hands over before one is acknowledged; the rest waits there. */
+    /** The maximum number of unacknowledged publishes; the rest wait at the broker. */
     private static final int UNDER_WAY = 500;
 
     private final Dial dial;
@@ -41,7 +41,7 @@ final class ExternalBroker implements Broker {
     private final Faults faults;
     private final InstantSource clock;
 
-    /** Null while it is shut. */
+    /** Null while suspended. */
     private volatile Mqtt5AsyncClient client;
 
     private CompletableFuture<?> subscribed = CompletableFuture.completedFuture(null);
@@ -113,7 +113,7 @@ final class ExternalBroker implements Broker {
         if (from != client) {
             return;
         }
-        if (publish.getQos() == MqttQos.AT_MOST_ONCE && inbox.overflows()) { // the broker holds none of these back
+        if (publish.getQos() == MqttQos.AT_MOST_ONCE && inbox.overflows()) { // the broker applies no flow control at QoS 0
             faults.note("", Fault.Kind.OVERLOAD, 1, Map.of("why", "dropped"));
             publish.acknowledge();
             return;
@@ -147,7 +147,9 @@ final class ExternalBroker implements Broker {
         }
     }
 
-    /** At most once: it is sent until it is answered, and a broker that kept each copy would deliver them all. */
+    /**
+     * Sends at QoS 0. Commands are resent until answered, and a broker that stored each copy would deliver them all.
+     */
     @Override
     public void send(String login, String line) {
         Mqtt5AsyncClient now = client;
@@ -159,11 +161,11 @@ final class ExternalBroker implements Broker {
         }
     }
 
-    /** Its connection is that broker's matter; what it sends is refused from now on. */
+    /** Does nothing, since the external broker owns the connection. The device's messages are rejected from now on. */
     @Override
     public void hangUp(String login) {}
 
-    /** That broker knows no login that the twin has just made, so the gateway comes in as the twin. */
+    /** Returns the twin's own settings, because the external broker does not know newly issued logins. */
     @Override
     public Dial dial(String login, DeviceKey key) {
         return dial;

@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import org.chancery.twin.Fault;
 
 /**
- * Counts faults together, so that nobody floods the journal with them. Within a window each kind is told once of a
- * device, and of a bounded number of devices; the rest follows, as sums. The window is of the machine's time, since it
- * guards the machine. Thread-safe.
+ * Aggregates faults so that they cannot flood the journal. In each window, a kind is emitted once per device, for a
+ * bounded number of devices; the rest follow as totals. The window uses system time, because it protects the machine.
+ * Thread-safe.
  */
 final class Faults {
 
@@ -37,7 +37,7 @@ final class Faults {
         this.windowBegan = nanos.getAsLong();
     }
 
-    /** A sum has the time and the facts of its first. */
+    /** Records a fault. An aggregate keeps the time and details of its first fault. */
     synchronized void note(String device, Fault.Kind kind, long count, Map<String, String> facts) {
         Key own = new Key(device, kind);
         boolean bounded = !device.isEmpty() && !isLoss(own);
@@ -45,7 +45,7 @@ final class Faults {
         if (bounded && !beyond) {
             named.add(own);
         }
-        // A fault of no device is shown to all, so it names none: that may be a household's.
+        // Unattributed faults are visible to everyone, so drop the details: they may name a household device.
         Key key = beyond ? new Key("", kind) : own;
         untold.merge(
                 key,
@@ -53,7 +53,7 @@ final class Faults {
                 (first, next) -> new Fault(first.device(), kind, first.at(), first.count() + count, first.facts()));
     }
 
-    /** Those that are to be told now. */
+    /** Removes and returns the faults that may be emitted now. */
     synchronized List<Fault> due() {
         if (nanos.getAsLong() - windowBegan >= WINDOW.toNanos()) {
             windowBegan = nanos.getAsLong();
@@ -71,13 +71,16 @@ final class Faults {
         return due;
     }
 
-    /** Also those that would have to wait: this node ends. */
+    /** Removes and returns all faults regardless of the window, for shutdown. */
     synchronized List<Fault> all() {
         told.clear();
         return due();
     }
 
-    /** It is committed with the message that shows it, since after a crash nothing would; so it floods nothing. */
+    /**
+     * Returns whether this is a gap. A gap is committed with the message that reveals it, or a crash would hide it; so
+     * it cannot flood the journal.
+     */
     private static boolean isLoss(Key key) {
         return key.kind() == Fault.Kind.GAP;
     }

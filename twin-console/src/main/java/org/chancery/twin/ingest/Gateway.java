@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.engine.EngineException;
 import org.chancery.twin.Uplink;
 
-/** A gateway within this process. It does what docs/DEVICES.md asks of any, and comes back when its connection breaks. */
+/** An in-process device gateway. It follows docs/DEVICES.md like any other, and reconnects automatically. */
 final class Gateway implements Uplink {
 
-    /** For a broker that is away; one that holds back is waited for without end. */
+    /** Applies to an unreachable broker. There is no timeout under backpressure. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final long LOOK_AGAIN_MILLIS = 250;
@@ -52,7 +52,7 @@ final class Gateway implements Uplink {
         this.keys = keys;
         this.obedience = new Obedience(keys, clock, line -> publish(client, line.getBytes(UTF_8)));
         connect();
-        thread.scheduleWithFixedDelay(this::connect, 1, 1, TimeUnit.SECONDS); // for orders, while nothing is reported
+        thread.scheduleWithFixedDelay(this::connect, 1, 1, TimeUnit.SECONDS); // stay connected for commands, even while idle
     }
 
     @Override
@@ -113,7 +113,11 @@ final class Gateway implements Uplink {
         return payloads;
     }
 
-    /** Takes off those that were acknowledged. @return whether there were any */
+    /**
+     * Publishes the payloads and removes the acknowledged ones.
+     *
+     * @return whether any were acknowledged
+     */
     private boolean deliver(Deque<byte[]> payloads) throws InterruptedException {
         Mqtt5AsyncClient one = client;
         int before = payloads.size();
@@ -168,7 +172,7 @@ final class Gateway implements Uplink {
         try {
             thread.execute(() -> Line.split(payload).forEach(obedience::obey));
         } catch (RejectedExecutionException e) {
-            trouble = e; // it was closed meanwhile
+            trouble = e; // the gateway was closed in the meantime
         }
     }
 

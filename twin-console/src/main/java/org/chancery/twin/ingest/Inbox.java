@@ -8,27 +8,27 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Publishes between their arrival and their commit, counted in messages. Thread-safe. */
+/** Holds publishes from arrival until commit. Capacity is counted in messages. Thread-safe. */
 final class Inbox {
 
-    /** A long line takes the room of several, so that the room bounds memory too. */
+    /** A long line counts as several messages, so that the capacity also bounds memory. */
     private static final int BYTES_OF_A_MESSAGE = 512;
 
-    /** Or one publish of empty lines would fill it so far that everybody else is turned away. */
+    /** Prevents one publish of empty lines from filling the queue and locking out other clients. */
     private static final int SHORTEST_MESSAGE = 80;
 
-    /** A sender is held back only after what was read of it already: 50 MB at most, of all together. */
+    /** Backpressure applies only after data has been read. This limits the excess to 50 MB across all senders. */
     private static final int BEYOND_THE_ROOM = 100_000;
 
     private static final int MOST_AT_ONCE = 5_000;
 
     /**
-     * One publish.
+     * One received publish.
      *
-     * @param sender who had logged in
-     * @param again whether it says that it may have been delivered before (DUP; MQTT 5, 3.3.1.1)
+     * @param sender the authenticated login
+     * @param again whether the DUP flag is set (MQTT 5, 3.3.1.1)
      * @param breaks changes whenever acknowledgements to this sender may have been lost
-     * @param acknowledge for any thread
+     * @param acknowledge may be called from any thread
      */
     record Parcel(String sender, byte[] payload, boolean again, long breaks, Instant arrived, Runnable acknowledge) {
 
@@ -51,7 +51,7 @@ final class Inbox {
         this.room = room;
     }
 
-    /** @return whether there is room for more; if not, its sender is to wait */
+    /** @return whether capacity remains; if not, the sender must be paused */
     boolean put(Parcel parcel) {
         int messages = parcel.messages();
         synchronized (this) {
@@ -62,12 +62,12 @@ final class Inbox {
         }
     }
 
-    /** Whether so many senders have each brought one more that even those cannot be kept. */
+    /** Returns whether the excess over capacity has reached its hard limit. */
     synchronized boolean overflows() {
         return waiting - room >= BEYOND_THE_ROOM;
     }
 
-    /** The oldest, which count as waiting until {@link #done}; none if it was woken, or the time is up. */
+    /** Takes the oldest publishes, which stay pending until {@link #done}. May be empty after a wake-up or timeout. */
     synchronized List<Parcel> take(Duration patience) throws InterruptedException {
         if (parcels.isEmpty() && !woken) {
             TimeUnit.NANOSECONDS.timedWait(this, patience.toNanos());
@@ -86,7 +86,7 @@ final class Inbox {
         taken = 0;
     }
 
-    /** None of them was acknowledged, so their senders still have them. */
+    /** Discards all publishes. None was acknowledged, so the senders still have them. */
     synchronized void clear() {
         parcels.clear();
         waiting = 0;

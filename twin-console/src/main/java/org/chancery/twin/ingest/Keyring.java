@@ -10,13 +10,13 @@ import org.chancery.engine.ControlRoom;
 import org.chancery.engine.Devices;
 import org.chancery.engine.Devices.Credential;
 
-/** The keys in force, in memory. Thread-safe. */
+/** An in-memory cache of the active device keys. Thread-safe. */
 final class Keyring {
 
-    /** @param keys how many the device has had, this one included */
+    /** @param keys the number of keys issued to the device, including this one */
     record Holder(String id, String gateway, int keys, DeviceKey key) {
 
-        /** Whose topic its orders go to. */
+        /** Returns the login whose topic receives this device's commands. */
         String reachedAt() {
             return gateway.isEmpty() ? id : gateway;
         }
@@ -27,7 +27,7 @@ final class Keyring {
     private final Map<String, Holder> holders = new ConcurrentHashMap<>();
     private long seen;
 
-    /** @param ended told of each device whose key is no longer the one it had */
+    /** @param ended called for each device whose key was rotated or revoked */
     Keyring(Devices devices, Consumer<String> ended) {
         this.devices = devices;
         this.ended = ended;
@@ -37,7 +37,7 @@ final class Keyring {
         return Optional.ofNullable(holders.get(id));
     }
 
-    /** Asks the engine what has changed. */
+    /** Loads key changes from the engine. */
     synchronized void refresh() {
         List<String> changed = new ArrayList<>();
         for (Credential each : devices.credentials(ControlRoom.TWIN, seen)) {

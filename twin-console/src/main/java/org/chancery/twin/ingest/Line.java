@@ -13,24 +13,24 @@ import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * One message: {@code MAC KIND DEVICE NUMBER TIME JSON}, where the MAC is of all that follows it and its space. A publish
- * has any number of them, one a line.
+ * One message, {@code MAC KIND DEVICE NUMBER TIME JSON}. The MAC covers everything after the first space. A publish
+ * holds any number of messages, one per line.
  *
- * @param number of a report, its place in the device's sequence; of a clock, that of its last report so far; of an order
- *     and its answers, the order's
- * @param time of a report, a clock or an answer, the device's; of an order, when it lapses
+ * @param number for a report, its sequence number; for a clock message, the number of the latest report; for a command
+ *     and its responses, the command number
+ * @param time for a command, its expiry; otherwise the device time
  */
 record Line(Kind kind, String device, long number, Instant time, String json) {
 
-    /** Followed by the id of whoever logs in. */
+    /** The client's login is appended to form the topic. */
     static final String UP = "chancery/up/";
 
     static final String DOWN = "chancery/down/";
 
-    /** Bytes of a publish's payload. */
+    /** The maximum payload size of a publish. */
     static final int LONGEST_PUBLISH = 256 * 1024;
 
-    /** Characters of a line. */
+    /** The maximum length of a line, in characters. */
     static final int LONGEST = 4_096;
 
     private static final int MAC_LENGTH = 64;
@@ -56,7 +56,7 @@ record Line(Kind kind, String device, long number, Instant time, String json) {
         }
     }
 
-    /** As it came: nothing in it is believed before {@link #isBy}. */
+    /** A message as received. Untrusted until {@link #isBy} succeeds. */
     record Signed(Line line, String mac, String text) {
 
         boolean isBy(DeviceKey key) {
@@ -68,13 +68,13 @@ record Line(Kind kind, String device, long number, Instant time, String json) {
         return new Line(kind, device, number, time, JSON.writeValueAsString(content));
     }
 
-    /** Without the end of the line. */
+    /** Returns the signed line, without a line terminator. */
     String signed(DeviceKey key) {
         String text = kind.word + " " + device + " " + number + " " + time.toEpochMilli() + " " + json;
         return key.sign(text) + " " + text;
     }
 
-    /** Empty unless it is a JSON object. */
+    /** Parses the content; empty unless it is a JSON object. */
     Optional<Map<String, Object>> content() {
         try {
             return Optional.ofNullable(OBJECT.readValue(json));

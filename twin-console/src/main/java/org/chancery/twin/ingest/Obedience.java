@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a device does with an order: it carries out an authentic one whose number is higher than all before, and answers
- * the last one as often as it comes. For one thread.
+ * Handles commands on the device side. Applies an authentic command if its number is the highest so far, and repeats
+ * the response whenever the latest command is resent. Not thread-safe.
  */
 final class Obedience {
 
@@ -24,7 +24,7 @@ final class Obedience {
     private final Consumer<String> up;
     private final Map<String, Done> last = new HashMap<>();
 
-    /** Null until somebody carries orders out; they are sent again until then. */
+    /** Null until an actuator is set. Until then, commands are ignored and the twin resends them. */
     private volatile Actuator actuator;
 
     Obedience(Map<String, DeviceKey> keys, InstantSource clock, Consumer<String> up) {

@@ -13,13 +13,13 @@ import org.chancery.twin.Order.Stage;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
-/** One order on its way through the stages, none of which it leaves backwards. For one thread. */
+/** The state machine of one device command. Stages only move forward. Not thread-safe. */
 final class OpenOrder {
 
-    /** Of the machine's time: it is the wire that loses orders. */
+    /** Measured in system time, because it compensates for network loss. */
     private static final Duration SEND_AGAIN = Duration.ofSeconds(2);
 
-    /** One or two readings may have been taken before the order was carried out. */
+    /** One or two readings may have been taken before the command was applied. */
     private static final int MOST_DIFFERING = 3;
 
     private static final Pattern CODE = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}");
@@ -30,7 +30,7 @@ final class OpenOrder {
     private final List<Order> untold = new ArrayList<>();
     private Order order;
 
-    /** By the device's clock; empty until it has answered to this node. */
+    /** In device time; empty until the device has responded to this node. */
     private Optional<Instant> heard = Optional.empty();
 
     private boolean answered;
@@ -39,8 +39,8 @@ final class OpenOrder {
     private long sendAt = System.nanoTime();
 
     /**
-     * @param sent when it was first sent; in milliseconds, that is its number
-     * @param order at the stage that the journal has
+     * @param sent when the command was first sent; in epoch milliseconds, this is its number
+     * @param order the command in the stage recorded in the journal
      */
     OpenOrder(Instant sent, Order order, Duration patience, InstantSource clock) {
         this.number = sent.toEpochMilli();
@@ -57,7 +57,7 @@ final class OpenOrder {
         return !answered && !order.stage().isLast();
     }
 
-    /** What is to go to the device now. */
+    /** Returns the message for the device if a send or resend is due. */
     Optional<Line> due() {
         if (System.nanoTime() - sendAt < 0) {
             return Optional.empty();
@@ -88,7 +88,9 @@ final class OpenOrder {
         }
     }
 
-    /** A reading may overtake the answer that says 'applied', but not the one that acknowledges. */
+    /**
+     * Checks a reading against the command. A reading may overtake the 'applied' response, but not the acknowledgement.
+     */
     void see(Reading reading) {
         if (reading.attribute().equals(order.attribute())
                 && reading.quality().isTimely()
@@ -106,7 +108,7 @@ final class OpenOrder {
         }
     }
 
-    /** The stages that it has reached since it was last asked. */
+    /** Returns the stages reached since the last call. */
     List<Order> news() {
         List<Order> news = List.copyOf(untold);
         untold.clear();

@@ -17,9 +17,10 @@ import org.chancery.twin.Order.Stage;
 import org.chancery.twin.Reading;
 
 /**
- * The orders that somebody waits for. An order's number is the time when it was first sent, and later than that of every
- * order to its device before: a device that remembers one number carries out none twice, and the journal has all that
- * the next leader needs. For one thread, and for as long as this node leads.
+ * Tracks the device commands that callers are waiting for. A command's number is the time it was first sent, and is
+ * higher than that of every earlier command to the device. A device therefore needs to remember only one number to
+ * avoid duplicates, and the journal holds all that the next leader needs. Not thread-safe; valid only while this node
+ * leads.
  */
 final class OrderBook {
 
@@ -79,7 +80,7 @@ final class OrderBook {
         return keys.find(wish.device()).isPresent() ? sent : sent.reaching(Stage.NOT_APPLIED, at, "not-enrolled");
     }
 
-    /** @return whether it is an answer at all; one to an order that has ended is, and changes nothing */
+    /** @return whether the response is well-formed; a response to a finished command is valid but has no effect */
     boolean hear(Line answer) {
         Optional<Map<String, Object>> content =
                 answer.content().filter(told -> told.get("stage") instanceof String stage && STAGES.contains(stage));
@@ -91,7 +92,7 @@ final class OrderBook {
         of(reading.device()).forEach(order -> order.see(reading));
     }
 
-    /** @param read all that arrived before was read: no order lapses while its answer waits in the inbox */
+    /** @param read all earlier arrivals have been processed, so no command expires while its response is queued */
     List<Order> news(Instant read) {
         List<Order> news = new ArrayList<>(begun);
         begun.clear();
@@ -102,7 +103,10 @@ final class OrderBook {
         return news;
     }
 
-    /** The news is committed. A device is sent one order at a time, or a later number would make it pass over one. */
+    /**
+     * Sends due commands and completes finished ones after a commit. Each device gets one command at a time, or a
+     * higher number could make it skip one.
+     */
     void committed(Broker broker) {
         for (List<OpenOrder> orders : open.values()) {
             orders.stream()

@@ -13,17 +13,20 @@ import io.netty.handler.codec.mqtt.MqttReasonCodes.Disconnect;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import java.util.Optional;
 
-/** Where MQTT 5 and 3.1.1 differ. Netty's encoder leaves properties out for the older one. */
+/** Handles the differences between MQTT 5 and 3.1.1. Netty's encoder omits properties for 3.1.1. */
 final class Packets {
 
-    /** A payload with its topic and properties. */
+    /** The maximum size of a payload plus its topic and properties. */
     static final int LONGEST = Line.LONGEST_PUBLISH + 1_024;
 
     static final int LONGEST_CLIENT_ID = 256;
 
     private Packets() {}
 
-    /** Says what this broker does without (MQTT 5, 3.2.2.3): sessions, QoS 2, retained messages, wildcards. */
+    /**
+     * Builds a CONNACK that declares the unsupported features (MQTT 5, 3.2.2.3): sessions, QoS 2, retained messages,
+     * wildcards.
+     */
     static MqttMessage accepted(Optional<String> assignedId) {
         MqttProperties offer = new MqttProperties();
         offer.add(new IntegerProperty(MqttProperties.SESSION_EXPIRY_INTERVAL, 0));
@@ -40,7 +43,10 @@ final class Packets {
                 .build();
     }
 
-    /** Why a publish asks for more than was {@linkplain #accepted offered}. The older version was not told. */
+    /**
+     * Returns a disconnect reason if a publish uses a feature that was not {@linkplain #accepted advertised}. MQTT
+     * 3.1.1 clients do not receive that list.
+     */
     static Optional<Disconnect> unoffered(MqttPublishMessage publish, boolean five) {
         if (publish.fixedHeader().qosLevel() == MqttQoS.EXACTLY_ONCE) {
             return Optional.of(Disconnect.QOS_NOT_SUPPORTED);
@@ -64,7 +70,7 @@ final class Packets {
                 : MqttConnectReturnCode.CONNECTION_REFUSED_BAD_USER_NAME_OR_PASSWORD;
     }
 
-    /** How many publishes a client takes before it has acknowledged one (3.1.2.11.3). */
+    /** Returns the number of unacknowledged publishes that the client accepts (3.1.2.11.3). */
     static int receiveMaximum(MqttConnectMessage connect) {
         return connect.variableHeader().properties().getProperty(MqttProperties.RECEIVE_MAXIMUM)
                         instanceof IntegerProperty most

@@ -32,17 +32,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The intake and the command channel of one node. One thread takes what has arrived while the last commit was under way,
- * checks it, commits it and acknowledges it, so batches grow with the load.
+ * Ingests device messages and sends device commands on one node. A single thread takes everything that arrived during
+ * the previous commit, then validates, commits and acknowledges it, so batches grow with the load.
  */
 public final class Reception implements Intake, Commands, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Reception.class);
 
-    /** How often it looks, unasked, at who leads, at keys and at the clock. */
+    /** The interval for checking leadership, keys and the clock while idle. */
     private static final Duration TICK = Duration.ofMillis(200);
 
-    /** So many events, however long, the journal commits all or none of. */
+    /** The journal commits this many events atomically, even at their maximum size. */
     private static final int WHOLE = 4_000;
 
     private static final int LONGEST_WORD = 200;
@@ -62,15 +62,15 @@ public final class Reception implements Intake, Commands, AutoCloseable {
     private final Thread thread =
             Thread.ofPlatform().name("twin-intake").daemon().unstarted(this::run);
 
-    /** Null while this node does not lead. */
+    /** Null unless this node is the leader. */
     private Shift shift;
 
     private String lastTrouble = "";
     private volatile boolean closed;
 
     /**
-     * @param folder for the certificate of its own broker
-     * @throws IllegalStateException if the broker's settings cannot be followed
+     * @param folder the directory for the embedded broker's certificate
+     * @throws IllegalStateException if the broker settings are invalid
      */
     public static Reception open(
             IntakeConfig config, Path folder, Devices devices, Journal journal, Mirror mirror, Clock clock) {
@@ -197,14 +197,17 @@ public final class Reception implements Intake, Commands, AutoCloseable {
         shift.orders().committed(broker);
     }
 
-    /** Devices wait while they are not read from, and many send nothing more until they are acknowledged. */
+    /**
+     * Returns whether the twin has delayed devices. They wait under backpressure, and many send nothing until
+     * acknowledged.
+     */
     private boolean hasHeldUp(List<Fault> due, List<Parcel> parcels) {
         Instant longAgo = clock.instant().minus(config.skew().dividedBy(2));
         return due.stream().anyMatch(fault -> fault.kind() == Fault.Kind.OVERLOAD)
                 || !parcels.isEmpty() && parcels.getFirst().arrived().isBefore(longAgo);
     }
 
-    /** Faults come first: a gap must not be missing from a journal that has the message after it. */
+    /** Commits faults first, so the journal never holds a message without the gap that precedes it. */
     private void commit(List<Fault> due, List<Event> others) {
         List<Event> events = new ArrayList<>(due);
         events.addAll(others);
@@ -222,7 +225,10 @@ public final class Reception implements Intake, Commands, AutoCloseable {
         }
     }
 
-    /** Were half of a message committed, its number would keep the other half out for ever. */
+    /**
+     * Detects readings that must be committed together. After a partial commit, the rest would be dropped as a
+     * duplicate.
+     */
     private static boolean areOfOneMessage(Event one, Event next) {
         return one instanceof Reading first
                 && next instanceof Reading second

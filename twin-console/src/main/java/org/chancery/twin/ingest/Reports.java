@@ -19,7 +19,7 @@ import org.chancery.twin.ingest.Inbox.Parcel;
 import org.chancery.twin.ingest.Keyring.Holder;
 import org.chancery.twin.quality.Assessor;
 
-/** Makes readings of authentic reports. For one thread, and for as long as this node leads. */
+/** Converts authenticated reports to readings. Not thread-safe; valid only while this node leads. */
 final class Reports {
 
     private static final Pattern ATTRIBUTE = Pattern.compile("(?!id$|type$)[A-Za-z][A-Za-z0-9_]{0,39}");
@@ -44,7 +44,7 @@ final class Reports {
         this.assessor = new Assessor(mirror.now());
     }
 
-    /** Until now the twin itself has kept messages from arriving. */
+    /** Records that the twin itself has delayed messages until now. */
     void heldUpUntil(Instant now) {
         timing.heldUpUntil(now);
     }
@@ -53,9 +53,9 @@ final class Reports {
         timing.hearClock(device, clock, parcel.arrived());
     }
 
-    /** Its readings, still to be {@linkplain #assess assessed}; none if it is refused or known. */
+    /** Returns the report's readings, not yet {@linkplain #assess assessed}; empty if it is invalid or a duplicate. */
     List<Reading> read(Holder device, Line report, Parcel parcel) {
-        if (mirror.now().entity(device.id()).isEmpty()) { // nobody has said whether it tells of a household
+        if (mirror.now().entity(device.id()).isEmpty()) { // without an entity, it is unknown whether the data is personal
             faults.note(device.id(), Fault.Kind.UNKNOWN_DEVICE, 1, Map.of("why", "not-described"));
             return List.of();
         }
@@ -93,7 +93,7 @@ final class Reports {
         return sequences.marks(assessed);
     }
 
-    /** Each attribute takes memory on every node for ever, so a device has only so many. */
+    /** Validates values and limits the attributes per device, since each uses memory on every node permanently. */
     private boolean fit(String device, Map<String, Object> values) {
         if (values.isEmpty() || !values.values().stream().allMatch(Reports::isValue)) {
             return false;

@@ -16,12 +16,15 @@ import org.chancery.twin.ingest.Inbox.Parcel;
 import org.chancery.twin.ingest.Keyring.Holder;
 
 /**
- * How far each device has counted. The journal has it already, in the readings that the mirror shows; only where a
- * message leaves none that shows is its number kept on a shelf. For one thread, and for as long as this node leads.
+ * Tracks each device's last sequence number. It is normally recovered from the current readings, and stored as a
+ * document only if a message leaves no visible reading. Not thread-safe; valid only while this node leads.
  */
 final class Sequences {
 
-    /** A device counts from 1 under each key, and stays below this; the twin counts on from one key to the next. */
+    /**
+     * A device numbers its messages from 1 under each key and stays below this. The twin's sequence continues across
+     * keys.
+     */
     static final long UNDER_ONE_KEY = 10_000_000_000L;
 
     private static final String SHELF = "sequences";
@@ -31,7 +34,7 @@ final class Sequences {
         private long last;
         private Instant newest = Instant.EPOCH;
 
-        /** The sender's breaks when it last brought something new. */
+        /** The sender's connection epoch when it last delivered a new message. */
         private long settledAt = INHERITED;
 
         private long forgivenAt = INHERITED;
@@ -43,7 +46,7 @@ final class Sequences {
     private final Fault.Kind again;
     private final Map<String, Track> tracks = new HashMap<>();
 
-    /** @param again what a known number is that no lost acknowledgement explains */
+    /** @param again the fault kind for a duplicate that a lost acknowledgement cannot explain */
     Sequences(Mirror mirror, Faults faults, Fault.Kind again) {
         this.mirror = mirror;
         this.faults = faults;
@@ -54,7 +57,7 @@ final class Sequences {
         return (device.keys() - 1) * UNDER_ONE_KEY + number;
     }
 
-    /** Whether a message is new. Tells of those that are missing before it, and of one that is replayed. */
+    /** Returns whether a message is new, and records a fault for a preceding gap or a replay. */
     boolean admits(Holder device, long number, Parcel parcel) {
         Track track = tracks.computeIfAbsent(device.id(), this::inherit);
         long last = Math.max(0, track.last - sequence(device, 0));
@@ -73,13 +76,16 @@ final class Sequences {
         return true;
     }
 
-    /** Whether a message that was just admitted is of no earlier time than the device's last that was believed. */
+    /** Returns whether a just-accepted message is no older than the device's last non-rejected one. */
     boolean follows(Holder device, Instant time) {
         Instant newest = tracks.get(device.id()).newest;
         return newest.isAfter(Instant.EPOCH) && !time.isBefore(newest);
     }
 
-    /** Whoever may have missed acknowledgements sends those messages again: each once, in order, before any new one. */
+    /**
+     * Detects redelivery: a sender that may have missed acknowledgements resends each message once, in order, before
+     * any new one.
+     */
     private static boolean isRedelivery(Track track, long sequence, Parcel parcel) {
         if (parcel.again()) {
             return true;
@@ -92,7 +98,7 @@ final class Sequences {
         return true;
     }
 
-    /** What has to be committed after these readings for the next leader to know how far their devices have counted. */
+    /** Returns the events to commit after these readings so that the next leader can restore the sequence numbers. */
     List<Event> marks(List<Reading> readings) {
         Map<String, Long> shown = new HashMap<>();
         Map<String, Track> moved = new LinkedHashMap<>();

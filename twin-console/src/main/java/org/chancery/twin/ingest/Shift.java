@@ -12,12 +12,12 @@ import org.chancery.twin.ingest.Inbox.Parcel;
 import org.chancery.twin.ingest.Keyring.Holder;
 
 /**
- * All that the intake remembers while this node leads. It runs ahead of the journal by one commit; if that fails it is
- * thrown away, and the next one begins from the mirror, as on any other node. For one thread.
+ * The ingest state held while this node leads. It is one commit ahead of the journal. If that commit fails, the state
+ * is discarded and rebuilt from the read model, as on any other node. Not thread-safe.
  */
 record Shift(Keyring keys, Faults faults, Reports reports, OrderBook orders) {
 
-    /** The events that these publishes make: readings, and what follows from them. */
+    /** Converts publishes to readings and the events derived from them. */
     List<Event> read(List<Parcel> parcels) {
         List<Reading> readings = new ArrayList<>();
         for (Parcel parcel : parcels) {
@@ -62,7 +62,7 @@ record Shift(Keyring keys, Faults faults, Reports reports, OrderBook orders) {
         }
         boolean entitled = !sender(parcel).isEmpty()
                 && (parcel.sender().equals(device.id()) || parcel.sender().equals(device.gateway()));
-        if (!entitled) { // of the sender, or any device could give any other a bad name
+        if (!entitled) { // attributed to the sender, or any device could discredit another
             faults.note(sender(parcel), Fault.Kind.FORGED, 1, Map.of("why", "other-sender", "id", claimed));
             return Optional.empty();
         }
@@ -77,7 +77,10 @@ record Shift(Keyring keys, Faults faults, Reports reports, OrderBook orders) {
         faults.note(sender(parcel), Fault.Kind.MALFORMED, 1, Map.of("why", why));
     }
 
-    /** Empty unless it is enrolled: another's broker may let in whom it likes, and knows of no revocation. */
+    /**
+     * Returns the sender if enrolled, else an empty string. An external broker may admit any client and is unaware of
+     * revocations.
+     */
     private String sender(Parcel parcel) {
         return keys.find(parcel.sender()).map(Holder::id).orElse("");
     }

@@ -10,19 +10,19 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.ingest.Keyring.Holder;
 
 /**
- * Tells a message that was held up from one of a slow clock. By themselves the two look alike, so a delay is believed only
- * if the twin has caused it, or if the device has shown a clock that is right. Either way no rule acts on the readings.
- * For one thread, and for as long as this node leads.
+ * Distinguishes a delayed message from one with a slow clock. The two look alike, so a delay is accepted only if the
+ * twin caused it or the device has shown a correct clock. Rules ignore the readings in both cases. Not thread-safe;
+ * valid only while this node leads.
  */
 final class Timing {
 
-    /** A device's clock was right at this time, when it had counted so far. */
+    /** The time and sequence number at which a device's clock was correct. */
     private record Shown(Instant time, long sequence) {}
 
     private final Duration skew;
     private final Map<String, Shown> clocks = new HashMap<>();
 
-    /** Those whose last message had a shifted clock: an overload, which anybody enrolled can cause, does not hide that. */
+    /** Devices whose last message was skewed. An overload, which any enrolled device can cause, must not hide that. */
     private final Set<String> shifted = new HashSet<>();
 
     private Instant heldUpUntil = Instant.EPOCH;
@@ -35,14 +35,16 @@ final class Timing {
         heldUpUntil = now;
     }
 
-    /** One that is wrong or old shows nothing, and is no fault: the reports behind it will be. */
+    /**
+     * Records a correct clock message. A wrong or stale one is ignored; the reports that follow will raise the fault.
+     */
     void hearClock(Holder device, Line clock, Instant arrived) {
         if (isTimely(clock, arrived)) {
             clocks.put(device.id(), new Shown(clock.time(), Sequences.sequence(device, clock.number())));
         }
     }
 
-    /** @param follows whether it is of no earlier time than the device's last that was believed */
+    /** @param follows whether the report is no older than the device's last non-rejected one */
     Quality of(Holder device, Line report, Instant arrived, boolean follows) {
         boolean timely = isTimely(report, arrived);
         if (timely || follows && report.time().isBefore(arrived) && hasWaited(device, report)) {

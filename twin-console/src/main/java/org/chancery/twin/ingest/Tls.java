@@ -36,12 +36,18 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.chancery.twin.IntakeConfig.Identity;
 
-/** TLS 1.3 and, since many devices know no other, 1.2. Errors are {@link IllegalStateException}s that name the file. */
+/**
+ * Sets up TLS 1.3, and 1.2 for the many devices that need it. Errors are {@link IllegalStateException}s that name the
+ * file.
+ */
 final class Tls {
 
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
-    /** A device pins it, and must be able to connect to learn that its clock is wrong (RFC 5280, 4.1.2.5). */
+    /**
+     * The certificate never expires (RFC 5280, 4.1.2.5): devices pin it, and must be able to connect to learn that
+     * their clock is wrong.
+     */
     private static final Instant NO_END = Instant.parse("9999-12-31T23:59:59Z");
 
     private Tls() {}
@@ -59,7 +65,7 @@ final class Tls {
         }
     }
 
-    /** @param trusted empty for what Java trusts */
+    /** @param trusted empty for Java's default trust store */
     static MqttClientSslConfigBuilder client(Optional<Path> trusted) {
         return MqttClientSslConfig.builder()
                 .protocols(PROTOCOLS)
@@ -81,7 +87,7 @@ final class Tls {
         }
     }
 
-    /** The one in this folder; it is made, for loopback and this host, if there is none. */
+    /** Returns the identity in this directory, creating one for loopback and this host if missing. */
     static Identity own(Path folder, String host) {
         Identity identity = new Identity(folder.resolve("broker.crt"), folder.resolve("broker.key"));
         if (Files.exists(identity.certificate()) && Files.exists(identity.key())) {
@@ -119,7 +125,7 @@ final class Tls {
                 .getEncoded();
     }
 
-    /** A temporary file is its owner's alone, and moving it keeps that. */
+    /** Writes through a temporary file, which is owner-only and stays so when moved. */
     private static void write(Path file, String label, byte[] der) throws IOException {
         String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
         Path next = Files.createTempFile(file.getParent(), "broker", ".next");

@@ -9,12 +9,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Cuts a stream into packets by their remaining length (MQTT 5, 2.1.4). Netty's decoder would believe the lengths within
- * a packet, keeping up to 256 MB for its properties, and would read a packet anew with each byte that trickles in.
+ * Splits a stream into packets by their remaining length (MQTT 5, 2.1.4). On its own, Netty's decoder would trust the
+ * lengths inside a packet, buffering up to 256 MB of properties, and would reparse a packet for every byte that
+ * arrives.
  */
 final class WholePackets extends ByteToMessageDecoder {
 
-    /** Of every packet but the publish of somebody who has logged in. */
+    /** The size limit for all packets except publishes from authenticated clients. */
     private static final int SHORT = 4_096;
 
     private static final int MOST_DIGITS = 4;
@@ -25,7 +26,7 @@ final class WholePackets extends ByteToMessageDecoder {
         this.loggedIn = loggedIn;
     }
 
-    /** @throws TooLongFrameException as soon as it is announced */
+    /** @throws TooLongFrameException as soon as an excessive length is read */
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         boolean publish = in.getUnsignedByte(in.readerIndex()) >> 4 == MqttMessageType.PUBLISH.value();

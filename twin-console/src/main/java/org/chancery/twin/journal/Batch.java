@@ -23,25 +23,30 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
 /**
- * The events of one entry. Its public part says when it was written, how many they are and the root of their {@link
- * BatchTree}; the time again, the tree's seed and the events are sealed.
+ * The events of one ledger entry. The public part holds the time, the event count and the root of their
+ * {@link BatchTree}. The encrypted part holds the time again, the tree's seed and the events.
  *
- * @param at by the leader's clock, in whole milliseconds
+ * @param at the leader's time, in whole milliseconds
  */
 public record Batch(Instant at, Salt seed, List<Written> written) {
 
     static final int MAX_EVENTS = 20_000;
 
-    /** Of all events before compression: well within what the ledger takes, even if they do not shrink. */
+    /**
+     * The limit for all events before compression. It is well below the ledger's limit, even for incompressible data.
+     */
     static final int MAX_BYTES = 4 << 20;
 
-    /** The newest. An entry bears the oldest that can hold it, so that older nodes read on as long as they can. */
+    /**
+     * The latest format version. Each entry uses the oldest version that can hold it, so older nodes keep working as
+     * long as possible.
+     */
     private static final int VERSION = 2;
 
     private static final Pattern OF_THE_TWIN = Pattern.compile("\\{.*\"twin\":([0-9]{1,9})}");
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** An event as every node reads it from these bytes. */
+    /** An event's bytes, and the event as every node decodes it from them. */
     record Written(Event event, byte[] bytes) {
 
         static Written of(byte[] bytes) {
@@ -56,9 +61,9 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
     }
 
     /**
-     * Whether the twin wrote it; the ledger may have had other uses before.
+     * Returns whether the twin wrote this leaf; the ledger may have had other uses before.
      *
-     * @throws IllegalStateException if a later version did: what follows it cannot be understood without it
+     * @throws IllegalStateException if a newer version wrote it; it cannot be skipped, since later entries depend on it
      */
     public static boolean isOne(Leaf leaf) {
         Matcher told = OF_THE_TWIN.matcher(new String(leaf.publicPart(), StandardCharsets.UTF_8));
@@ -69,8 +74,8 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
     }
 
     /**
-     * @return empty if what is sealed is no batch
-     * @throws org.chancery.ledger.LedgerException.Unreadable if this node has not got the key
+     * @return empty if the private part is not a batch
+     * @throws org.chancery.ledger.LedgerException.Unreadable if this node does not have the key
      */
     public static Optional<Batch> open(Leaf leaf, GroupCipher cipher) {
         byte[] plain = cipher.open(leaf.id(), leaf.privatePart());
@@ -89,7 +94,7 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
         return new Entry(id, publicPart(), cipher.seal(id, out.deflated()));
     }
 
-    /** Whether these events, and no others, can be proved from this leaf. */
+    /** Returns whether the leaf commits to exactly these events. */
     public boolean isToldBy(Leaf leaf) {
         return Arrays.equals(publicPart(), leaf.publicPart());
     }
@@ -98,12 +103,12 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
         return written.stream().map(Written::event).toList();
     }
 
-    /** The text of the receipt of one of its readings, from that of its entry. */
+    /** Builds the receipt text for one reading from the entry's receipt. */
     public String receipt(Reading reading, Receipt ofEntry) {
         return tree().receipt(events().indexOf(reading), measurement(reading), ofEntry);
     }
 
-    /** The same of one that is sealed. */
+    /** Builds the receipt text for an encrypted reading. */
     public String receipt(Reading sealed, Sealed.Opened opened, Receipt ofEntry) {
         return tree().receipt(events().indexOf(sealed), measurement(opened.reading()), opened.salt(), ofEntry);
     }
@@ -117,7 +122,7 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The first that knew it. An older node that was not told would take the entry for a false one, and pass it over. */
+    /** Returns the first version that supports the event. Without it, an older node would skip the entry as invalid. */
     private static int version(Event event) {
         return event instanceof Reading it && (it.value() instanceof Sealed || it.quality() == Quality.LATE) ? 2 : 1;
     }
@@ -134,7 +139,10 @@ public record Batch(Instant at, Salt seed, List<Written> written) {
         return tree;
     }
 
-    /** How a {@link Double} is written is laid down since Java 19: the shortest decimal that tells it from others. */
+    /**
+     * Converts a reading for hashing. Since Java 19, the text of a {@link Double} is specified: the shortest decimal
+     * that identifies it.
+     */
     static Measurement measurement(Reading it) {
         String quality = it.quality().name().toLowerCase(Locale.ROOT).replace('_', '-');
         return new Measurement(it.device(), it.attribute(), it.at(), it.value().toString(), it.sequence(), quality);

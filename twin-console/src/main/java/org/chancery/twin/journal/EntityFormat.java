@@ -13,7 +13,10 @@ import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKBReader;
 import org.locationtech.jts.io.WKBWriter;
 
-/** An entity as bytes. It is read back equal: an {@link Integer} stays one, and members keep their order. */
+/**
+ * The binary encoding of an entity. It round-trips exactly: an {@link Integer} keeps its type, and members keep their
+ * order.
+ */
 final class EntityFormat {
 
     private static final int MAX_DEPTH = 64;
@@ -91,7 +94,7 @@ final class EntityFormat {
         }
     }
 
-    /** OGC 06-103r4 §8, with heights if it has any. */
+    /** Encodes as well-known binary (OGC 06-103r4 §8), with Z coordinates if present. */
     private static byte[] wellKnown(Geometry geometry) {
         Coordinate first = geometry.getCoordinate();
         return new WKBWriter(first == null || Double.isNaN(first.getZ()) ? 2 : 3).write(geometry);

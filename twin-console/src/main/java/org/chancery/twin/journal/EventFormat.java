@@ -12,8 +12,9 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
 /**
- * Events as bytes. They stay in the ledger for ever: a kind, or a constant of an enum, may be added with a new version of {@link Batch}, none changed.
- * Enums are written by name, so that their order is free. What repeats is left to the compression.
+ * The binary encoding of events. It stays in the ledger permanently: event kinds and enum constants may be added with a
+ * new {@link Batch} version, but never changed. Enums are written by name, so they can be reordered. Repetition is left
+ * to compression.
  */
 public final class EventFormat {
 
@@ -26,7 +27,7 @@ public final class EventFormat {
 
     private EventFormat() {}
 
-    /** @throws IllegalArgumentException if it holds what its type does not allow */
+    /** @throws IllegalArgumentException if the event holds an unsupported value */
     public static byte[] write(Event event) {
         Packer out = new Packer();
         switch (event) {
@@ -100,7 +101,7 @@ public final class EventFormat {
         return new Reading(device, attribute, Instant.ofEpochMilli(in.number()), value, sequence, quality);
     }
 
-    /** Many, compressed and with a checksum. */
+    /** Encodes several events, compressed and with a checksum. */
     public static byte[] writeAll(Collection<? extends Event> events) {
         Packer out = new Packer();
         events.forEach(event -> out.bytes(write(event)));

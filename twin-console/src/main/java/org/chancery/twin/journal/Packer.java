@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.Deflater;
 
-/** Writes values in few bytes, for an {@link Unpacker}. Not for several threads. */
+/** Writes values in a compact binary form that {@link Unpacker} reads. Not thread-safe. */
 public final class Packer {
 
     static final int SEALED = -1;
     static final int TEXT = 0;
     static final int DOUBLE = 1;
 
-    /** A decimal with so many places is told by {@code DECIMAL + places} and its digits. */
+    /** A decimal is encoded as the tag {@code DECIMAL + places}, followed by its digits. */
     static final int DECIMAL = 2;
 
     static final double[] SCALES = {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6};
@@ -23,7 +23,7 @@ public final class Packer {
     private byte[] bytes = new byte[64];
     private int size;
 
-    /** Zigzag and base 128, as Protocol Buffers write {@code sint64}. */
+    /** Writes a zigzag varint, like {@code sint64} in Protocol Buffers. */
     public Packer number(long number) {
         room(10);
         long rest = number << 1 ^ number >> 63;
@@ -34,7 +34,7 @@ public final class Packer {
         return this;
     }
 
-    /** A reading's value. Sensors tell few digits, which take two or three bytes instead of eight. */
+    /** Writes a reading's value. Sensor values have few digits, so they take two or three bytes instead of eight. */
     public Packer value(Object value) {
         if (value instanceof String text) {
             return number(TEXT).text(text);
@@ -94,7 +94,7 @@ public final class Packer {
         return Arrays.copyOf(bytes, size);
     }
 
-    /** RFC 1950, which has a checksum. */
+    /** Compresses in zlib format (RFC 1950), which includes a checksum. */
     byte[] deflated() {
         Deflater deflater = new Deflater(Deflater.BEST_SPEED);
         try {

@@ -22,23 +22,26 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.journal.Batch.Written;
 
 /**
- * Writes one entry after the other, each with what has come while the one before was on its way. So they stand in the order
- * of the calls, and the busier the city the less a reading costs. Thread-safe.
+ * Writes journal entries one at a time, each with the events that arrived during the previous write. This preserves
+ * call order and lowers the cost per reading as load grows. Thread-safe.
  */
 public final class Scribe implements AutoCloseable {
 
-    /** How long an entry of unknown outcome is tried again before its callers are told so. */
+    /** The time for which an entry with an unknown outcome is retried before its callers get an error. */
     private static final Duration SETTLING = Duration.ofSeconds(15);
 
     private static final Duration AGAIN = Duration.ofMillis(50);
 
-    /** An entry costs every voter as much as hundreds of readings; so many may come at once, then they are paced. */
+    /**
+     * The number of entries allowed before rate limiting starts. An entry costs each voter as much as hundreds of
+     * readings.
+     */
     private static final int BURST = 1_000;
 
-    /** The right to append: to this ledger in this term. */
+    /** The right to append to this ledger in this term. */
     public record Lead(Ledger ledger, long term) {}
 
-    /** What stands in one entry or in none, and the answer to its caller. */
+    /** Events that are committed atomically, and the caller's result. */
     private record Part(List<Written> events, int bytes, CompletableFuture<Committed> answer) {}
 
     private final Supplier<Optional<Lead>> lead;
@@ -51,8 +54,8 @@ public final class Scribe implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param personal the devices whose readings it writes only {@link Sealed}
-     * @param pace least time from one entry to the next, in the long run
+     * @param personal selects the devices whose values must be {@link Sealed}
+     * @param pace the minimum average interval between entries
      */
     public Scribe(Supplier<Optional<Lead>> lead, Predicate<String> personal, InstantSource clock, Duration pace) {
         this.lead = lead;
@@ -64,10 +67,10 @@ public final class Scribe implements AutoCloseable {
     }
 
     /**
-     * Waits for a quorum; errors are those of {@link org.chancery.twin.Journal#append}.
+     * Commits events and waits for a quorum. Throws like {@link org.chancery.twin.Journal#append}.
      *
      * @param events at least one
-     * @return where the last one stands
+     * @return the position of the last event
      */
     public Committed commit(List<? extends Event> events) {
         List<Part> parts = parts(events);
@@ -82,7 +85,7 @@ public final class Scribe implements AutoCloseable {
         return last;
     }
 
-    /** On the caller's thread, so that an event that cannot be written fails nobody else. */
+    /** Encodes and splits events on the caller's thread, so that an invalid event does not fail other callers. */
     private static List<Part> parts(List<? extends Event> events) {
         List<Part> parts = new ArrayList<>();
         List<Written> open = new ArrayList<>();
@@ -140,7 +143,7 @@ public final class Scribe implements AutoCloseable {
         }
     }
 
-    /** @return empty once it is closed and nobody waits */
+    /** @return empty once the writer is closed and the queue is drained */
     private synchronized List<Part> next() {
         while (waiting.isEmpty() && !closed) {
             try {
@@ -180,14 +183,14 @@ public final class Scribe implements AutoCloseable {
         }
     }
 
-    /** Its caller may have asked before this node had read all that the last leader wrote. */
+    /** Repeats the caller's check, which may have run before this node caught up with the previous leader. */
     private boolean isExposed(Event event) {
         return event instanceof Reading it && !(it.value() instanceof Sealed) && personal.test(it.device());
     }
 
     /**
-     * Appends the same entry again, which makes one leaf at most; but not behind what another leader has written meanwhile,
-     * of which its callers knew nothing.
+     * Retries the same entry, which creates at most one leaf. Does not append after entries from another leader,
+     * because the callers have not seen them.
      */
     private Optional<Committed> settle(Ledger ledger, Entry entry, long size) {
         long end = System.nanoTime() + SETTLING.toNanos();
@@ -219,7 +222,7 @@ public final class Scribe implements AutoCloseable {
         return new EngineException.NoQuorum(new LedgerException.NoQuorum(why));
     }
 
-    /** Waits for the entry that is on its way; who still waits for another is refused. */
+    /** Waits for the entry in flight. Calls that are still queued are rejected. */
     @Override
     public void close() {
         synchronized (this) {

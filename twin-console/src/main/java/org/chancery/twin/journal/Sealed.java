@@ -17,12 +17,12 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
 /**
- * What stands for the value of a household's reading, in the journal and in all that is made of it (ADR 0056). The ciphertext
- * is a random nonce of 12 bytes and AES-256-GCM (NIST SP 800-38D), under the key of the tenancy, of a random salt, the quality
- * and the value, filled up so that all numbers are equally long.
+ * The encrypted value of a household reading, used in the journal and all derived data (ADR 0056). The ciphertext is a
+ * random 12-byte nonce followed by AES-256-GCM (NIST SP 800-38D) output under the tenancy's key. The plaintext is a
+ * random salt, the quality and the value, padded so that all numbers have the same length.
  *
- * @param leaf of the reading in its batch's tree, which so can be computed without the key. It also binds the ciphertext to
- *     device, attribute, time and sequence.
+ * @param leaf the reading's leaf in the batch tree, so the tree can be computed without the key. It also binds the
+ *     ciphertext to the device, attribute, time and sequence.
  */
 public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
 
@@ -31,7 +31,7 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
     private static final int BLOCK = 16;
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** Written by their places here, since the length of a name would show: others may follow, none may move. */
+    /** Encoded by index, because the length of a name would leak. Append only; never reorder. */
     private static final List<Quality> QUALITIES = List.of(
             Quality.TRUSTED,
             Quality.NEIGHBOURS_DISAGREE,
@@ -41,19 +41,19 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
             Quality.IMPOSSIBLE,
             Quality.LATE);
 
-    /** A reading as it was reported, and the salt of its leaf. */
+    /** The original reading and the salt of its leaf. */
     public record Opened(Reading reading, Salt salt) {}
 
     /**
-     * Whether it was rejected stays in sight: nodes make the present without any key.
+     * Encrypts a reading. A rejection stays visible, because nodes build the current state without keys.
      *
-     * @throws IllegalArgumentException if it is not what its type says, or sealed already
+     * @throws IllegalArgumentException if the reading is invalid or already encrypted
      */
     public static Reading seal(Reading reported, HouseholdKeys.Key key) {
         if (reported.value() instanceof Sealed || !QUALITIES.contains(reported.quality())) {
             throw new IllegalArgumentException("the reading is already encrypted");
         }
-        Reading reading = (Reading) EventFormat.read(EventFormat.write(reported)); // as every node will read it
+        Reading reading = (Reading) EventFormat.read(EventFormat.write(reported)); // normalised to the form that every node will decode
         byte[] nonce = random(NONCE);
         Salt salt = new Salt(random(Salt.LENGTH));
         byte[] told = new Packer()
@@ -76,8 +76,8 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
     }
 
     /**
-     * @param of the reading whose value this is
-     * @return empty under another key, and if it holds anything but what its leaf proves
+     * @param of the reading that holds this value
+     * @return empty if the key is wrong or the plaintext does not match the leaf
      */
     public Optional<Opened> open(Reading of, byte[] key) {
         try {
@@ -95,7 +95,7 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
         }
     }
 
-    /** @param nonce or what begins with it */
+    /** @param nonce an array that starts with the nonce */
     private static Cipher cipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE));
@@ -122,7 +122,7 @@ public record Sealed(int tenancy, Hash leaf, byte[] ciphertext) {
         return leaf.hashCode();
     }
 
-    /** The same of all, so that the history takes a reading that was sealed twice for one. */
+    /** Returns a constant, so that the history deduplicates a reading that was encrypted twice. */
     @Override
     public String toString() {
         return "sealed";

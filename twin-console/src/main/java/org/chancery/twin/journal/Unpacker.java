@@ -16,7 +16,7 @@ import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.chancery.ledger.Hash;
 
-/** Reads what a {@link Packer} wrote; anything else ends in a {@link RuntimeException}. Not for several threads. */
+/** Reads the output of a {@link Packer}. Invalid input causes a {@link RuntimeException}. Not thread-safe. */
 public final class Unpacker {
 
     private final byte[] bytes;
@@ -26,7 +26,7 @@ public final class Unpacker {
         this.bytes = bytes;
     }
 
-    /** @param most bytes that it may grow to */
+    /** @param most the maximum decompressed size */
     static Unpacker inflating(byte[] deflated, int most) {
         Inflater inflater = new Inflater();
         try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(deflated), inflater, 1 << 14)) {
@@ -95,7 +95,7 @@ public final class Unpacker {
         return Collections.unmodifiableList(all);
     }
 
-    /** In the order in which it was written. */
+    /** Reads a map, preserving its order. */
     <V> Map<String, V> map(Supplier<V> each) {
         Map<String, V> all = new LinkedHashMap<>();
         for (int left = length(); left > 0; left--) {

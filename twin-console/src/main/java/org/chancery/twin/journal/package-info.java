@@ -1,5 +1,5 @@
 /**
- * Events on their way into the side ledger {@code readings} and out of it (ADR 0049): how they are written, how many share
- * an entry, and how one reading of an entry is proved. It knows nothing of what they mean.
+ * Writes events to the {@code readings} side ledger and reads them back (ADR 0049): encoding, batching, and proofs for
+ * single readings. It does not interpret the events.
  */
 package org.chancery.twin.journal;

@@ -10,17 +10,17 @@ import java.util.function.UnaryOperator;
 import org.chancery.twin.Attribute;
 import org.chancery.twin.Terms;
 
-/** Attributes in JSON: read normalized or concise, written normalized (4.5.2, 4.5.3, 4.5.18, 4.7). */
+/** Reads attributes from normalized or concise JSON, and writes them normalized (4.5.2, 4.5.3, 4.5.18, 4.7). */
 final class Attributes {
 
-    /** The members that hold what is said; an attribute has one of them. */
+    /** The members that hold the content; an attribute has exactly one of them. */
     static final List<String> CONTENTS = List.of("value", "object", "languageMap");
 
-    /** Members that are no attributes of the attribute. */
+    /** Members that are not sub-attributes. */
     static final Set<String> MEMBERS =
             Set.of("type", "value", "object", "languageMap", "observedAt", "unitCode", "lang");
 
-    /** Names with a meaning in the standard that the subset does not give them. */
+    /** Names that the standard reserves for features outside the supported subset. */
     private static final Set<String> NOT_OFFERED = Set.of(("datasetId scope expiresAt createdAt modifiedAt deletedAt"
                     + " instanceId json vocab valueList objectList objectType valueType entity entityList ngsildproof"
                     + " previousValue previousObject previousLanguageMap values")
@@ -32,7 +32,7 @@ final class Attributes {
 
     private Attributes() {}
 
-    /** The stored name of an attribute that is to be written. */
+    /** Validates the name of an attribute to be written, and returns its stored form. */
     static String name(String term, Context context) {
         String name = context.stored(term);
         if (NOT_OFFERED.contains(name)) {
@@ -42,7 +42,7 @@ final class Attributes {
         return name;
     }
 
-    /** A caller's attribute, or a part of one, as an object with stored names. */
+    /** Converts a full or partial attribute from a request to an object with stored names. */
     static Map<String, Object> fragment(Object json, Context context) {
         if (json instanceof List<?> instances && instances.stream().anyMatch(Map.class::isInstance)) {
             if (instances.size() > 1) {
@@ -64,7 +64,7 @@ final class Attributes {
         return stored;
     }
 
-    /** Whether a fragment says that its attribute or member is to go (5.5.8). */
+    /** Returns whether a fragment deletes its attribute or member (5.5.8). */
     static boolean isNull(Object json) {
         return Json.NULL.equals(json)
                 || json instanceof Map<?, ?> members
@@ -72,7 +72,7 @@ final class Attributes {
                                 || Map.of("@none", Json.NULL).equals(members.get("languageMap")));
     }
 
-    /** @param fragment a whole one */
+    /** @param fragment a complete attribute */
     static Attribute read(String name, Object fragment) {
         Map<String, Object> more = Json.object(fragment, name);
         require(!isNull(more), name + ": " + Json.NULL + " marks a deletion and cannot be stored.");
@@ -110,7 +110,7 @@ final class Attributes {
         return Geometries.isOne(concise.get("value")) ? "GeoProperty" : "Property";
     }
 
-    /** The member in which an attribute of this type has its content. */
+    /** Returns the member that holds the content for this attribute type. */
     static String holder(Object type) {
         return "Relationship".equals(type) ? "object" : "LanguageProperty".equals(type) ? "languageMap" : "value";
     }
@@ -135,7 +135,7 @@ final class Attributes {
         return attribute.getClass().getSimpleName();
     }
 
-    /** With stored names. */
+    /** Converts an attribute to JSON with stored names. */
     static Map<String, Object> json(Attribute attribute) {
         Object content = switch (attribute) {
             case Attribute.Property it -> it.value();
@@ -149,7 +149,7 @@ final class Attributes {
         return json;
     }
 
-    /** With other names for the attributes of the attribute. */
+    /** Returns a copy with the sub-attributes renamed recursively. */
     static Map<String, Object> renamed(Map<String, Object> json, UnaryOperator<String> names) {
         Map<String, Object> renamed = new LinkedHashMap<>();
         json.forEach((name, member) -> {

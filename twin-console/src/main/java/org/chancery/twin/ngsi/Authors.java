@@ -9,8 +9,9 @@ import org.chancery.twin.Mirror;
 import org.chancery.twin.Ngsi;
 
 /**
- * The notes of who wrote (I7). The journal has each in the same entry as the event that it is about, and directly before
- * it; the shelf has the newest of each key. An id is a URI and has no space, so no key can pass for one of another kind.
+ * Audit records that identify the author of each write (I7). Each record directly precedes its event in the same
+ * journal entry, and the collection holds the newest per key. Entity ids are URIs without spaces, so keys of different
+ * kinds cannot collide.
  */
 final class Authors {
 
@@ -18,7 +19,7 @@ final class Authors {
 
     private final String text;
 
-    /** @param node that commits it */
+    /** @param node the node that commits the write */
     Authors(Call call, String node, Instant at) {
         text = Json.write(Json.of(
                 "by", call.actor().personId(),
@@ -32,7 +33,7 @@ final class Authors {
         return new Event.Kept(SHELF, key, Optional.of(text));
     }
 
-    /** Apart from the entity's own, or a change of its name would hide who rewired it. */
+    /** Returns a key separate from the entity's own, so that a rename does not hide who changed the topology. */
     static String ofWiring(String entity) {
         return "wiring " + entity;
     }
@@ -41,7 +42,7 @@ final class Authors {
         return shelf + " " + key;
     }
 
-    /** @param key an entity's id, or as made here */
+    /** @param key an entity id, or a key built by this class */
     static Optional<Ngsi.Write> last(Mirror mirror, String key) {
         return mirror.kept(SHELF, key)
                 .map(Authors::read)

@@ -9,7 +9,10 @@ import java.util.function.BiConsumer;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Ngsi.Response;
 
-/** Describing many entities (5.6.7 to 5.6.10, 5.6.20): in their order, each for itself, in one commit. */
+/**
+ * Handles batch operations (5.6.7 to 5.6.10, 5.6.20). Entities are processed in order, fail independently and share one
+ * commit.
+ */
 record Batches(Scribe scribe) {
 
     private static final int MOST = 1000;
@@ -70,7 +73,7 @@ record Batches(Scribe scribe) {
         return each(call, Set.of(), (draft, json) -> draft.remove(Json.uri(json, "An entity's id")));
     }
 
-    /** @param created as the work fills it */
+    /** @param created filled by the operation */
     private Response each(Call call, Set<String> created, BiConsumer<Draft, Object> work) {
         List<?> items = call.batch();
         if (items.size() > MOST) {

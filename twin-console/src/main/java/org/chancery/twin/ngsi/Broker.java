@@ -25,16 +25,16 @@ import org.chancery.twin.ngsi.Problem.Kind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The context broker: which operation each address and method is (6.2). */
+/** The NGSI-LD context broker. Routes each path and method to an operation (6.2). */
 public final class Broker implements Ngsi, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Broker.class);
     private static final int MOST_AT_ONCE = 32;
 
-    /** The member that has the engine, where all are in one process. */
+    /** The member that runs the engine when all members share one process. */
     private static final String ALONE = "voter-1";
 
-    /** Beginnings of the standard's other addresses. */
+    /** The first path segments of the standard's unsupported operations. */
     private static final Set<String> NOT_OFFERED =
             Set.of("temporal", "csourceRegistrations", "csourceSubscriptions", "entityMaps", "snapshots", "info");
 
@@ -50,9 +50,9 @@ public final class Broker implements Ngsi, AutoCloseable {
     private final Map<String, SortedMap<String, Function<Call, Response>>> operations = new HashMap<>();
 
     /**
-     * @param mirrors as {@link org.chancery.twin.Twin#mirror}
-     * @param shapes as {@link org.chancery.twin.Graph#violations}
-     * @param members empty unless this is a node of a cluster
+     * @param mirrors see {@link org.chancery.twin.Twin#mirror}
+     * @param shapes see {@link org.chancery.twin.Graph#violations}
+     * @param members empty unless this node is part of a cluster
      */
     public Broker(
             Journal journal,
@@ -117,7 +117,7 @@ public final class Broker implements Ngsi, AutoCloseable {
         operations.computeIfAbsent(path, any -> new TreeMap<>()).put(method, operation);
     }
 
-    /** Each as {@code METHOD path}. */
+    /** Lists the routes as {@code METHOD path}. */
     List<String> operations() {
         return operations.entrySet().stream()
                 .flatMap(path -> path.getValue().keySet().stream().map(method -> method + " " + path.getKey()))
@@ -132,7 +132,7 @@ public final class Broker implements Ngsi, AutoCloseable {
                 .orElseGet(() -> Scribe.notLeading().response());
     }
 
-    /** Empty if it is a write, and this node does not lead. */
+    /** Handles a request on this node. Returns empty for a write if this node is not the leader. */
     private Optional<Response> here(Errand errand) {
         if (!places.tryAcquire()) {
             return Optional.of(Kind.UNAVAILABLE
@@ -178,7 +178,7 @@ public final class Broker implements Ngsi, AutoCloseable {
         return new Response(refusal.status(), headers, refusal.body());
     }
 
-    /** Whether an id or a name stands at this place. */
+    /** Returns whether this path segment is an id or a name. */
     private static boolean isOpen(List<String> segments, int place) {
         return FIXED.contains(segments.getFirst())
                 ? place == 2 && segments.get(1).equals("entities")

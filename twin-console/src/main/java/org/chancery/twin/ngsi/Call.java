@@ -21,13 +21,19 @@ import org.chancery.twin.Ngsi;
 import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.ngsi.Problem.Kind;
 
-/** One request, read by the common behaviours of the HTTP binding (6.3), with the mirror that its caller may see. */
+/**
+ * One request, parsed according to the common behaviours of the HTTP binding (6.3), with the read model visible to its
+ * caller.
+ */
 final class Call {
 
     static final Response DONE = new Response(204, Map.of(), "");
     static final List<Media> PLAIN = List.of(Media.JSON, Media.JSON_LD);
 
-    /** Parameters and options that the standard has. Where one is not offered it is unsupported, not invalid. */
+    /**
+     * Parameters and options defined by the standard. If not implemented, they are reported as unsupported, not
+     * invalid.
+     */
     private static final Set<String> OF_THE_STANDARD = Set.of(("aggrMethods aggrPeriodDuration aggregatedValues attrs"
                     + " collation concise containedBy csf datasetId deleteAll details drop entityMap entityMapLifetime"
                     + " expandValues format geometryProperty join joinLevel jsonKeys keep keyValues kind lang observedAt"
@@ -106,19 +112,19 @@ final class Call {
         return segments.get(place);
     }
 
-    /** Refuses all other parameters (6.3.20). {@code local} is always so: there are no other sources. */
+    /** Rejects all other parameters (6.3.20). {@code local} is always allowed, since there are no other sources. */
     void offers(String... lists) {
         Set<String> offered = Set.of((String.join(" ", lists) + " local").trim().split(" +"));
         requireAmong(parameters.keySet(), offered, "The parameter ");
     }
 
-    /** The items of a parameter such as {@code options}. */
+    /** Returns the validated items of a parameter such as {@code options}. */
     Set<String> choices(String name, String... offered) {
         requireAmong(items(name), Set.of(offered), name + "=");
         return Set.copyOf(items(name));
     }
 
-    /** What is invalid is told before what is only not offered. */
+    /** Checks the names, reporting invalid ones before unsupported ones. */
     private static void requireAmong(Collection<String> given, Set<String> offered, String what) {
         List<String> others =
                 given.stream().filter(one -> !offered.contains(one)).toList();
@@ -153,14 +159,14 @@ final class Call {
         });
     }
 
-    /** The given parameters of these names as an object, so that an address and a body are read alike. */
+    /** Returns the named parameters as an object, so that URLs and bodies can share a parser. */
     Map<String, Object> parameters(String names) {
         Map<String, Object> some = new LinkedHashMap<>(parameters);
         some.keySet().retainAll(Set.of(names.split(" ")));
         return some;
     }
 
-    /** This request's address with other parameters. */
+    /** Returns this request's URL with some parameters replaced. */
     String address(Map<String, String> changed) {
         Map<String, String> all = new LinkedHashMap<>(parameters);
         all.putAll(changed);
@@ -177,7 +183,7 @@ final class Call {
         return header("content-type").orElse("").split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
     }
 
-    /** One document. */
+    /** Parses the body as a single JSON object. */
     Object body() {
         if (Json.parse(bytes(), Kind.INVALID_REQUEST) instanceof Map<?, ?> document) {
             return document;
@@ -185,7 +191,10 @@ final class Call {
         throw Kind.INVALID_REQUEST.because("The body must be a JSON object.");
     }
 
-    /** Each item has still to be made {@linkplain Json#plain plain}: one that is not fails alone. */
+    /**
+     * Parses the body as an array. Items are not yet {@linkplain Json#plain normalised}, so that an invalid one fails
+     * alone.
+     */
     List<?> batch() {
         return Json.list(Json.raw(bytes(), Kind.INVALID_REQUEST), "A batch");
     }
@@ -201,12 +210,12 @@ final class Call {
         return request.body();
     }
 
-    /** That of the {@code Link} header, or else the city's (6.3.5). */
+    /** Returns the context from the {@code Link} header, defaulting to the city context (6.3.5). */
     Context context() {
         return linked().map(address -> Contexts.resolve(address, mirror)).orElseGet(() -> Context.city(site()));
     }
 
-    /** That of a document in the body, out of which it is taken (6.3.5). */
+    /** Returns the context of a document in the body, and removes it from the document (6.3.5). */
     Context context(Map<String, Object> document) {
         Object inline = document.remove("@context");
         if (!contentType().equals(Media.JSON_LD.type)) {
@@ -238,7 +247,7 @@ final class Call {
         return Media.chosen(header("accept").orElse("*/*"), offered);
     }
 
-    /** A document or a list of them, with the context in each or in a header (6.3.6). */
+    /** Builds a response for a document or a list, with the context in each document or in a header (6.3.6). */
     static Response found(Object json, Media media, Context context, Map<String, String> more) {
         Map<String, String> headers = new LinkedHashMap<>(more);
         headers.put("Content-Type", media.type);

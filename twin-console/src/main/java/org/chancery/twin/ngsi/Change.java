@@ -12,11 +12,11 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.ngsi.Subscription.Trigger;
 
 /**
- * Something that happened to one entity, with all that it takes to tell of it when the mirror has moved on.
+ * A change to one entity, with enough data to send a notification after the read model has moved on.
  *
- * @param before as it was described; empty if it is new
- * @param after empty if it is gone
- * @param news the readings of one message, or the stage of an order
+ * @param before the previous description; empty if the entity is new
+ * @param after empty if the entity was deleted
+ * @param news the readings of one message, or a stage of a command
  */
 record Change(Optional<Entity> before, Optional<Entity> after, List<Event> news) {
 
@@ -24,7 +24,7 @@ record Change(Optional<Entity> before, Optional<Entity> after, List<Event> news)
         return after.or(() -> before).orElseThrow();
     }
 
-    /** By attribute, what became of it. A reading is an update, whatever its value. */
+    /** Returns the kind of change for each attribute. A reading is always an update, even if its value is unchanged. */
     Map<String, Trigger> attributes() {
         Map<String, Trigger> changed = new HashMap<>();
         for (Event event : news) {
@@ -51,7 +51,7 @@ record Change(Optional<Entity> before, Optional<Entity> after, List<Event> news)
         return changed;
     }
 
-    /** 5.8.6 */
+    /** Returns whether this change triggers the subscription (5.8.6). */
     boolean triggers(Subscription subscription) {
         if (after.isEmpty() && subscription.triggers().contains(Trigger.ENTITY_DELETED)
                 || before.isEmpty() && subscription.triggers().contains(Trigger.ENTITY_CREATED)) {

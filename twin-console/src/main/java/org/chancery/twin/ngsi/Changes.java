@@ -12,8 +12,8 @@ import org.chancery.twin.Order;
 import org.chancery.twin.Reading;
 
 /**
- * Makes changes of the journal's events. It remembers descriptions, since the mirror has the new one by the time that
- * followers are told. What concerns a personal device's values makes no change at all: even its moment would tell.
+ * Converts journal events to entity changes. It caches descriptions, because the read model is already updated when
+ * listeners run. Values of personal devices produce no change, since even the timing would leak information.
  */
 final class Changes {
 
@@ -31,7 +31,7 @@ final class Changes {
         mirror.now().entities().forEach(entity -> described.put(entity.id(), entity));
     }
 
-    /** @return changes that are complete */
+    /** @return the changes that are now complete */
     List<Change> after(Event event) {
         if (event instanceof Reading reading && !Portrait.counts(reading)) {
             return List.of();
@@ -59,7 +59,7 @@ final class Changes {
         return complete;
     }
 
-    /** At the end of a run of events. */
+    /** Returns the pending change at the end of a batch of events. */
     List<Change> rest() {
         List<Change> rest = open.stream().toList();
         open = Optional.empty();

@@ -9,7 +9,7 @@ import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 
-/** Entities as they are now (5.7.1, 5.7.2). */
+/** Retrieves and queries the current state of entities (5.7.1, 5.7.2). */
 final class Consumption {
 
     private static final List<Media> OFFERED = List.of(Media.values());
@@ -45,7 +45,7 @@ final class Consumption {
         return found(call, Selection.of(call, context), context);
     }
 
-    /** 6.23 */
+    /** Handles a query sent by POST (6.23). */
     static Response queryByBody(Call call) {
         call.offers(SHAPE, Page.PARAMETERS);
         Map<String, Object> query =

@@ -8,40 +8,40 @@ import java.util.stream.Stream;
 import org.chancery.twin.Ngsi;
 
 /**
- * A caller's terms, and the way between them and the stored names (5.5.7).
+ * Maps between a client's terms and the stored names (5.5.7).
  *
- * @param terms to IRIs; the core's stand above them
- * @param source the value of {@code @context} that said so
+ * @param terms maps terms to IRIs; core terms take precedence
+ * @param source the original {@code @context} value
  */
 record Context(Map<String, String> terms, Object source) {
 
     static final String RELATION = "http://www.w3.org/ns/json-ld#context";
     static final String PATH = Ngsi.ROOT + "/jsonldContexts/";
 
-    /** 4.6.2, and the hyphen that data models have in use. */
+    /** The name syntax of 4.6.2, plus the hyphen, which data models use in practice. */
     private static final Pattern TERM = Pattern.compile("\\p{L}[\\p{L}\\p{N}_-]{0,99}");
 
     private static final Context STORED = city("");
 
-    /** What holds if a caller names none (5.5.5). */
+    /** Returns the default context, used if the client specifies none (5.5.5). */
     static Context city(String site) {
         return new Context(Vocabulary.CITY_TERMS, site + PATH + "city");
     }
 
-    /** The stored name of a type or an attribute that the caller names. */
+    /** Returns the stored name for a client's type or attribute name. */
     String stored(String term) {
         Problem.require(TERM.matcher(term).matches() || Json.isUri(term), term + " is not a valid name (4.6.2).");
         String iri = expanded(term);
         return STORED.term(iri).orElse(iri);
     }
 
-    /** Likewise, where the keywords of an entity are a caller's mistake. */
+    /** Returns the stored name, rejecting the entity keywords {@code id} and {@code type}. */
     String named(String term) {
         Problem.require(!term.equals("id") && !term.equals("type"), term + " is a keyword and cannot be used as a name.");
         return stored(term);
     }
 
-    /** What the caller calls it. */
+    /** Returns the client's term for a stored name. */
     String shown(String stored) {
         String iri = iri(stored);
         return expanded(stored).equals(iri) && TERM.matcher(stored).matches()
@@ -53,14 +53,14 @@ record Context(Map<String, String> terms, Object source) {
         return STORED.expanded(stored);
     }
 
-    /** As a header; empty if it takes more than one address to say. */
+    /** Returns the {@code Link} header value; empty unless the context is a single URL. */
     Optional<String> link() {
         return source instanceof String address
                 ? Optional.of("<" + address + ">; rel=\"" + RELATION + "\"; type=\"application/ld+json\"")
                 : Optional.empty();
     }
 
-    /** The document with its {@code @context}. */
+    /** Returns a copy of the document with this {@code @context}. */
     Map<String, Object> within(Object document) {
         Map<String, Object> json = Json.object(document, "A document");
         json.put("@context", source);

@@ -15,7 +15,9 @@ import org.chancery.twin.Mirror;
 import org.chancery.twin.Ngsi;
 import org.chancery.twin.Ngsi.Response;
 
-/** The contexts that are known here: two built in, and those that callers had hosted (5.13). None is ever fetched. */
+/**
+ * Resolves and hosts contexts: two built in, plus those uploaded by clients (5.13). Remote contexts are never fetched.
+ */
 final class Contexts {
 
     private static final String SHELF = "ngsi-contexts";
@@ -25,13 +27,13 @@ final class Contexts {
     private static final int MOST_PARTS = 16;
     private static final Set<String> OF_A_TERM = Set.of("@id", "@type", "@container", "@prefix", "@protected");
 
-    /** The core's {@code @vocab} comes last and so overrules any other (4.4). */
+    /** The core {@code @vocab} comes last and therefore overrides any other (4.4). */
     private static final Set<String> KEYWORDS = Set.of("@version", "@vocab", "@protected");
 
     private static final Pattern CORE =
             Pattern.compile("https://uri\\.etsi\\.org/ngsi-ld/v1/ngsi-ld-core-context(-v1\\.\\d+)?\\.jsonld");
 
-    /** Whatever the host: each node and each proxy has a name of its own. */
+    /** Matches any host, because each node and proxy has its own name. */
     private static final Pattern OURS = Pattern.compile("[^\\s<>\"]{0,200}" + Context.PATH + "([a-z0-9-]+)");
 
     private final Scribe scribe;
@@ -91,12 +93,12 @@ final class Contexts {
                 throw Problem.unsupported(term + " in an @context");
             }
         });
-        given.values().removeIf(iri -> iri.startsWith("@")); // other names for keywords, as the core has them
+        given.values().removeIf(iri -> iri.startsWith("@")); // keyword aliases, as in the core context
         terms.putAll(given);
         given.forEach((term, iri) -> terms.put(term, Json.uri(Context.unprefixed(iri, terms), "The IRI of " + term)));
     }
 
-    /** 5.13.2 */
+    /** Adds a hosted context (5.13.2). */
     Response add(Call call) {
         call.offers();
         Object source = Json.object(call.body(), "The body").get("@context");
@@ -109,7 +111,7 @@ final class Contexts {
         return call.created("jsonldContexts", name);
     }
 
-    /** 5.13.3. All are hosted. */
+    /** Lists the contexts (5.13.3), all of which are hosted. */
     Response list(Call call) {
         call.offers("details kind");
         String kind = call.parameter("kind").orElse(HOSTED);
@@ -127,7 +129,7 @@ final class Contexts {
         return call.site() + Context.PATH + name;
     }
 
-    /** Those that are built in are as old as the journal. */
+    /** Returns a context's metadata. Built-in contexts use the journal's start as their creation time. */
     private static Map<String, Object> details(Call call, String name) {
         Map<String, Object> json = Json.of("URL", address(call, name), "localId", name, "kind", HOSTED);
         Authors.last(call.mirror(), Authors.ofDocument(SHELF, name))
@@ -137,7 +139,7 @@ final class Contexts {
         return json;
     }
 
-    /** 5.13.4 */
+    /** Serves a context (5.13.4). */
     Response serve(Call call) {
         call.offers("details");
         Object source = called(call.segment(1), call.mirror()).orElseThrow(() -> Problem.notFound("such @context"));
@@ -148,7 +150,7 @@ final class Contexts {
         return new Response(200, type, Json.write(Map.of("@context", source)));
     }
 
-    /** 5.13.5. Subscriptions keep the terms that they were made with. */
+    /** Deletes a context (5.13.5). Existing subscriptions keep the terms they were created with. */
     Response delete(Call call) {
         call.offers("reload");
         require(!call.flag("reload"), "Contexts are hosted here, not fetched: none can be reloaded.");

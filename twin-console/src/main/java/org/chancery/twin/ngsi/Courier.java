@@ -16,21 +16,21 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import org.chancery.twin.Ngsi;
 
-/** Takes one notification to its endpoint, once (6.3.8, 7.2): to listed hosts only, and never on to another. */
+/** Sends one notification, without retries (6.3.8, 7.2). Contacts only allowed hosts and never follows redirects. */
 final class Courier implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final Ngsi.Audience audience;
 
-    /** Made when it is first needed: most offices notify nobody, and it loads the trust store. */
+    /** Created lazily, because it loads the trust store and most installations have no subscribers. */
     private HttpClient http;
 
     Courier(Ngsi.Audience audience) {
         this.audience = audience;
     }
 
-    /** @return why it did not arrive, in words that hold nothing of the endpoint or of its answer; else empty */
+    /** @return empty on success, otherwise a reason that reveals neither the endpoint nor its response body */
     Optional<String> deliver(Subscription subscription, List<Object> data, Instant now) {
         Endpoint endpoint = subscription.endpoint();
         if (!endpoint.isAmong(audience.hosts())) {
@@ -82,7 +82,7 @@ final class Courier implements AutoCloseable {
         return Optional.of("Delivery failed (" + cause.getClass().getSimpleName() + ").");
     }
 
-    /** The answer's body is not read. */
+    /** Posts the body and returns the status, without reading the response body. */
     private int post(Endpoint endpoint, Map<String, String> headers, String body)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri())

@@ -14,10 +14,10 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.State;
 
-/** Which types and attributes are in use (5.7.5 to 5.7.10). */
+/** Lists the entity types and attributes in use (5.7.5 to 5.7.10). */
 final class Discovery {
 
-    /** Of a type: its entities and their attributes. Of an attribute: its instances and their entities' types. */
+    /** For a type: its entity count and attributes. For an attribute: its instance count and entity types. */
     private static final class Use {
         private final SortedSet<String> others = new TreeSet<>();
         private final SortedSet<String> kinds = new TreeSet<>();
@@ -90,7 +90,9 @@ final class Discovery {
         return call.found(all.attribute(name, "attributeCount", "attributeTypes", "typeNames"), all.context);
     }
 
-    /** With {@code details} each is described; otherwise their names are the member of one document of this type. */
+    /**
+     * Describes each item if {@code details} is set; otherwise returns one document of this type that lists the names.
+     */
     private static Response listed(
             Call call,
             Function<Discovery, SortedMap<String, Use>> uses,
@@ -113,7 +115,7 @@ final class Discovery {
         return json;
     }
 
-    /** @param members of 5.2.28; each operation tells others */
+    /** @param members the members of 5.2.28 to include, which differ by operation */
     private Map<String, Object> attribute(String name, String... members) {
         Use use = attributes.get(name);
         Map<String, Object> all =

@@ -14,7 +14,7 @@ import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 import org.chancery.twin.ngsi.Problem.Kind;
 
-/** What one request is about to change, and the rules that each change has to pass. A refused one leaves no trace. */
+/** Collects and validates the changes of one request. A rejected change leaves no trace. */
 final class Draft {
 
     private static final int LONGEST_DOCUMENT = 64 * 1024;
@@ -61,7 +61,7 @@ final class Draft {
         put(entity, whole.attributes().keySet());
     }
 
-    /** @param named the attributes that the caller means to write or to take away */
+    /** @param named the attributes that the caller wants to write or delete */
     void put(Entity entity, Collection<String> named) {
         requireDescribed(entity, named);
         find(entity.id()).ifPresent(before -> requireSameNature(before, entity));
@@ -78,7 +78,7 @@ final class Draft {
     }
 
     void remove(String id) {
-        if (entity(id).isPersonal()) { // it could be made again without the mark, and its past would show
+        if (entity(id).isPersonal()) { // it could be recreated without the personal flag, exposing its history
             throw Kind.FORBIDDEN.because(id + " is personal and cannot be deleted through this API.");
         }
         change(id, Optional.empty());
@@ -98,7 +98,7 @@ final class Draft {
         changed.put(id, after);
     }
 
-    /** @param most documents on this shelf */
+    /** @param most the maximum number of documents in this collection */
     void keep(String shelf, String key, Object json, int most) {
         String text = Json.write(json);
         requireRoom(text);
@@ -137,7 +137,7 @@ final class Draft {
         }
     }
 
-    /** The quality of a device's readings tells how they compare with its neighbours'. */
+    /** Prevents a leak: the quality of a device's readings reveals how they compare with its neighbours' readings. */
     private void requireNoPersonalNeighbour(Entity entity) {
         List<String> before =
                 find(entity.id()).map(it -> it.links(Terms.NEIGHBOURS)).orElse(List.of());

@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Where notifications go (5.2.15, 7.2). Its address and headers may hold secrets, so none of it is ever logged. */
+/** The destination of notifications (5.2.15, 7.2). Its URI and headers may hold secrets and are never logged. */
 record Endpoint(URI uri, Media accept, Map<String, String> headers, int qos, boolean mqtt5) {
 
     private static final Map<String, Integer> PORTS = Map.of("http", 80, "https", 443, "mqtt", 1883, "mqtts", 8883);
     private static final int MOST_PAIRS = 16;
 
-    /** These frame a request, or say to whom it goes. */
+    /** Headers that control the framing or routing of a request. */
     private static final Set<String> OWN_HEADERS = Set.of(
             "host", "connection", "content-length", "content-type", "expect", "link", "transfer-encoding", "upgrade");
 
@@ -47,7 +47,7 @@ record Endpoint(URI uri, Media accept, Map<String, String> headers, int qos, boo
         return endpoint;
     }
 
-    /** 5.2.22 */
+    /** Parses key-value pairs (5.2.22). */
     private static Map<String, String> pairs(Map<String, Object> members, String name) {
         List<?> given =
                 Json.member(members, name).map(all -> Json.list(all, name)).orElse(List.of());
@@ -71,14 +71,14 @@ record Endpoint(URI uri, Media accept, Map<String, String> headers, int qos, boo
         return uri.getPort() < 0 ? PORTS.get(uri.getScheme()) : uri.getPort();
     }
 
-    /** @param hosts each {@code host} or {@code host:port}; names are compared, never looked up */
+    /** @param hosts each {@code host} or {@code host:port}; names are compared, never resolved */
     boolean isAmong(List<String> hosts) {
         return hosts.stream()
                 .anyMatch(host ->
                         host.equalsIgnoreCase(uri.getHost()) || host.equalsIgnoreCase(uri.getHost() + ":" + port()));
     }
 
-    /** All that others than its owner are told: a path or a query is as often a secret as a password is. */
+    /** Returns the only part shown to users other than the owner, because paths and queries often hold secrets. */
     String origin() {
         return uri.getScheme() + "://" + uri.getHost() + ":" + port();
     }

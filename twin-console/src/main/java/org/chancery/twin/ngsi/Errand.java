@@ -4,8 +4,8 @@ import org.chancery.engine.Actor;
 import org.chancery.twin.Ngsi;
 
 /**
- * A request with whoever made it, as it may travel to the node that leads.
+ * A request and its actor, in a form that can be forwarded to the leader.
  *
- * @param id by which the journal's notes tell of it
+ * @param id identifies the request in the journal's audit records
  */
 record Errand(String id, Actor actor, Ngsi.Request request) {}

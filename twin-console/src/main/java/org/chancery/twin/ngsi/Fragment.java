@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import org.chancery.twin.Attribute;
 import org.chancery.twin.Entity;
 
-/** An entity or a part of one as a caller sent it (5.4), and what it makes of the entity that is there. */
+/** A full or partial entity from a request (5.4), with the operations that apply it to an existing entity. */
 record Fragment(
         Optional<String> id, Optional<String> type, Map<String, Map<String, Object>> attributes, Context context) {
 
@@ -29,7 +29,7 @@ record Fragment(
         return new Fragment(id, type, attributes, context);
     }
 
-    /** The body of a request to one attribute's address. */
+    /** Parses the body of a request for a single attribute. */
     static Fragment ofAttribute(String term, Call call) {
         Map<String, Object> members = Json.object(call.body(), "An attribute");
         Context context = call.context(members);
@@ -53,34 +53,34 @@ record Fragment(
         return id.orElseThrow(() -> Problem.bad("An entity must have an id."));
     }
 
-    /** As a whole entity. */
+    /** Converts this fragment to a complete entity. */
     Entity entity(String itsId) {
         return appendedTo(new Entity(itsId, type.orElseThrow(() -> Problem.bad("An entity must have a type.")), Map.of()));
     }
 
-    /** Without the attributes that the entity has. */
+    /** Returns a copy without the attributes that the entity already has. */
     Fragment newTo(Entity entity) {
         Map<String, Map<String, Object>> fresh = new LinkedHashMap<>(attributes);
         fresh.keySet().removeAll(entity.attributes().keySet());
         return new Fragment(id, type, fresh, context);
     }
 
-    /** 5.6.3: each attribute is this from now on. */
+    /** Adds or replaces each attribute (5.6.3). */
     Entity appendedTo(Entity entity) {
         return applied(entity, false, (old, given) -> given);
     }
 
-    /** 5.6.2: likewise, and null takes one away. */
+    /** Adds or replaces each attribute; null deletes it (5.6.2). */
     Entity updating(Entity entity) {
         return applied(entity, true, (old, given) -> given);
     }
 
-    /** 5.5.8: each member of an attribute is this from now on. */
+    /** Replaces individual members of each attribute (5.5.8). */
     Entity patching(Entity entity) {
         return applied(entity, true, (old, given) -> merged(old, given, false));
     }
 
-    /** 5.5.12: likewise, down into values. */
+    /** Merges each attribute recursively, including its value (5.5.12). */
     Entity mergedInto(Entity entity) {
         return applied(entity, true, (old, given) -> merged(old, given, true));
     }
@@ -126,7 +126,7 @@ record Fragment(
         return all;
     }
 
-    /** RFC 7396, with the null of NGSI-LD. */
+    /** Applies a JSON merge patch (RFC 7396), using the NGSI-LD null. */
     private static Object mergedValue(Object old, Object given) {
         if (!(given instanceof Map)) {
             return given;

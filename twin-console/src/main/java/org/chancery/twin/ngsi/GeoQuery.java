@@ -55,7 +55,7 @@ record GeoQuery(String property, Predicate<Geometry> relation) {
         };
     }
 
-    /** The nearest points are found on a plane that is true at the reference, and measured on the sphere. */
+    /** Finds the nearest points in a planar projection centred on the reference, then measures them on the sphere. */
     private static double metres(Geometry target, Geometry reference) {
         double shrink = Math.cos(Math.toRadians(reference.getEnvelopeInternal().centre().y));
         AffineTransformation flat = AffineTransformation.scaleInstance(shrink, 1);

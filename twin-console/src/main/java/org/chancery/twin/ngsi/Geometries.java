@@ -17,7 +17,7 @@ import org.locationtech.jts.geom.LinearRing;
 import org.locationtech.jts.geom.Point;
 import org.locationtech.jts.geom.Polygon;
 
-/** The geometries of GeoJSON (RFC 7946) that NGSI-LD has (4.7), on the ground: no altitudes. */
+/** Reads and writes the GeoJSON geometries (RFC 7946) used by NGSI-LD (4.7). Altitudes are not supported. */
 final class Geometries {
 
     static final Set<String> TYPES =

@@ -19,10 +19,10 @@ import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
-/** JSON in maps and lists, and the data types of 4.6.3. What is not of the type that is asked for is a {@link Problem}. */
+/** JSON as maps and lists, with the data types of 4.6.3. A type mismatch throws a {@link Problem}. */
 final class Json {
 
-    /** Stands for "take it away" in a fragment (4.5.0). */
+    /** Marks a deletion in a fragment (4.5.0). */
     static final String NULL = "urn:ngsi-ld:null";
 
     private static final int DEEPEST = 16;
@@ -38,12 +38,12 @@ final class Json {
 
     private Json() {}
 
-    /** What a caller sent. */
+    /** Parses and normalises untrusted JSON from a client. */
     static Object parse(byte[] json, Problem.Kind ifBroken) {
         return plain(raw(json, ifBroken));
     }
 
-    /** Not {@link #plain} yet, and perhaps {@code null}. */
+    /** Parses without applying {@link #plain}. May return {@code null}. */
     static Object raw(byte[] json, Problem.Kind ifBroken) {
         try {
             return FOREIGN.readValue(json, Object.class);
@@ -52,7 +52,7 @@ final class Json {
         }
     }
 
-    /** Only what every node reads back from the journal as it was written. */
+    /** Restricts JSON to values that every node reads back from the journal unchanged. */
     static Object plain(Object json) {
         return switch (json) {
             case null -> throw Problem.bad("null is not allowed; " + NULL + " deletes a member.");
@@ -70,7 +70,7 @@ final class Json {
         };
     }
 
-    /** What this package wrote. */
+    /** Parses trusted JSON written by this package. */
     static <T> T read(String json, Class<T> type) {
         return OWN.readValue(json, type);
     }
@@ -79,7 +79,7 @@ final class Json {
         return OWN.writeValueAsString(json);
     }
 
-    /** An object that keeps its order and may be changed. */
+    /** Creates a mutable object that preserves member order. */
     static Map<String, Object> of(Object... namesAndValues) {
         Map<String, Object> members = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -88,7 +88,7 @@ final class Json {
         return members;
     }
 
-    /** A copy that may be changed. */
+    /** Returns a mutable copy of an object. */
     static Map<String, Object> object(Object json, String what) {
         if (!(json instanceof Map<?, ?> members)) {
             throw Problem.bad(what + " must be a JSON object.");
@@ -98,7 +98,7 @@ final class Json {
         return copy;
     }
 
-    /** Likewise; members that are not offered are refused, since ignoring one would change what was meant. */
+    /** Returns a mutable copy. Rejects unsupported members, because ignoring one would change the request's meaning. */
     static Map<String, Object> object(Object json, String what, Set<String> offered) {
         Map<String, Object> members = object(json, what);
         for (String name : members.keySet()) {

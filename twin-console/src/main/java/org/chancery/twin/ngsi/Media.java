@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The media types of answers and notifications, in the order of precedence (6.3.4). */
+/** The media types of responses and notifications, in order of precedence (6.3.4). */
 enum Media {
     JSON("application/json"),
     JSON_LD("application/ld+json"),
@@ -25,7 +25,7 @@ enum Media {
         return Arrays.stream(values()).filter(media -> media.type.equals(type)).findAny();
     }
 
-    /** The one that an {@code Accept} header weighs most (RFC 9110, 12.5.1). */
+    /** Selects the type with the highest weight in an {@code Accept} header (RFC 9110, 12.5.1). */
     static Media chosen(String accept, List<Media> offered) {
         List<String> ranges =
                 List.of(accept.toLowerCase(Locale.ROOT).replace(" ", "").split(","));

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** One message to a subscriber's broker (7.2), on a connection of its own: there is no session to keep or to mend. */
+/** Publishes one message to a subscriber's broker (7.2) on a new connection, so there is no session to maintain. */
 final class MqttPublication {
 
     private static final long SECONDS = Courier.PATIENCE.toSeconds();
@@ -63,7 +63,7 @@ final class MqttPublication {
         String topic = endpoint.uri().getPath().substring(1);
         MqttQos qos = MqttQos.fromCode(endpoint.qos());
         byte[] payload = message.getBytes(UTF_8);
-        // the library's two versions share no type from here on
+        // from here on, the library's MQTT 3 and 5 APIs share no types
         if (endpoint.mqtt5()) {
             Mqtt5ClientBuilder five = builder.useMqttVersion5();
             login.map(Login::five).ifPresent(five::simpleAuth);
@@ -90,7 +90,7 @@ final class MqttPublication {
         }
     }
 
-    /** Version 5 tells a refusal in its result. */
+    /** Converts a rejection, which MQTT 5 reports in the result, to a failed future. */
     private static CompletableFuture<?> accepted(Mqtt5PublishResult result) {
         return result.getError().map(CompletableFuture::failedFuture).orElse(CompletableFuture.completedFuture(result));
     }
@@ -102,7 +102,7 @@ final class MqttPublication {
             connected.get(SECONDS, TimeUnit.SECONDS);
             publish.get().get(SECONDS, TimeUnit.SECONDS);
         } finally {
-            connected.thenRun(disconnect); // also if that is only after we gave up
+            connected.thenRun(disconnect); // even if the connection completes after the timeout
         }
     }
 }

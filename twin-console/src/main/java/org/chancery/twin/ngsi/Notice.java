@@ -10,7 +10,7 @@ import org.chancery.twin.ngsi.Subscription.Trigger;
 /**
  * One entity in a notification (5.3.1).
  *
- * @param change empty if it is told because an interval has passed
+ * @param change empty for a periodic notification
  */
 record Notice(Entity portrait, Optional<Change> change, Instant at) {
 

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells subscribers, at the node that leads (5.8.6). The journal's thread only queues changes; a thread of its own sorts
- * them into outboxes; each notification travels on a virtual thread, so that a slow receiver holds up no other.
+ * Notifies subscribers from the leader (5.8.6). The journal's thread only queues changes, and a dedicated thread routes
+ * them to outboxes. Each notification is sent on a virtual thread, so a slow receiver does not delay others.
  */
 final class Notifier implements AutoCloseable {
 
@@ -30,15 +30,15 @@ final class Notifier implements AutoCloseable {
     private static final int ROOM = 50_000;
     private static final int AT_A_TIME = 500;
 
-    /** How often it looks at the clock and at who leads. */
+    /** The interval for checking the clock and leadership. */
     private static final Duration GLANCE = Duration.ofMillis(100);
 
-    /** So often at most do tallies go to the journal, by the machine's time: it bounds work. */
+    /** The minimum interval between writes of statistics to the journal. It limits load, so it uses system time. */
     private static final Duration KEEPING = Duration.ofSeconds(2);
 
     private record Watch(Subscription subscription, Outbox outbox) {}
 
-    /** @param watches as they were when it happened */
+    /** @param watches the subscribers at the time of the change */
     private record Queued(Change change, Map<String, Watch> watches) {}
 
     private final Journal journal;
@@ -57,7 +57,7 @@ final class Notifier implements AutoCloseable {
     private volatile boolean closed;
     private long lastKept = System.nanoTime() - KEEPING.toNanos();
 
-    /** @param mirror without what personal devices report */
+    /** @param mirror a read model without the readings of personal devices */
     Notifier(Journal journal, Mirror mirror, Scribe scribe, Courier courier, Clock clock) {
         this.journal = journal;
         this.mirror = mirror;
@@ -74,7 +74,7 @@ final class Notifier implements AutoCloseable {
         sorter.start();
     }
 
-    /** At the leader the newest; elsewhere what the journal has. */
+    /** Returns live statistics on the leader, and the persisted ones elsewhere. */
     Tally tally(String id) {
         return leading && watches.get(id) instanceof Watch watch
                 ? watch.outbox().tally()
@@ -112,7 +112,7 @@ final class Notifier implements AutoCloseable {
 
     private void queue(Change change) {
         if (!watches.isEmpty() && !queue.offer(new Queued(change, watches))) {
-            watches.values().forEach(watch -> watch.outbox().dropped(1)); // there is no time to ask whom it concerns
+            watches.values().forEach(watch -> watch.outbox().dropped(1)); // no time to work out which subscribers are affected
         }
     }
 
@@ -192,7 +192,7 @@ final class Notifier implements AutoCloseable {
         }
     }
 
-    /** In the writers' turn, so that no tally outlasts its subscription. */
+    /** Persists statistics under the write lock, so that they cannot outlive their subscription. */
     private void keepTallies() {
         if (System.nanoTime() - lastKept < KEEPING.toNanos()
                 || watches.values().stream()

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** What waits to be told to one subscriber, and how the telling went. One notification is under way at most. */
+/** The pending notifications and delivery statistics of one subscriber. At most one notification is in flight. */
 final class Outbox {
 
     static final int ROOM = 2000;
@@ -21,7 +21,9 @@ final class Outbox {
     private boolean underWay;
     private Optional<Instant> lastRound = Optional.empty();
 
-    /** Under throttling only the newest of each entity waits. When it is full, the oldest makes room and is counted. */
+    /**
+     * Queues an entity. Throttling keeps only the newest item per entity. When full, the oldest is dropped and counted.
+     */
     synchronized void add(Notice notice, Subscription subscription) {
         waiting.put(subscription.throttling().isPresent() ? notice.portrait().id() : new Object(), notice);
         if (waiting.size() > ROOM) {
@@ -30,7 +32,10 @@ final class Outbox {
         }
     }
 
-    /** The entities of the next notification, in JSON; none if it is not time for one. Else {@link #sent} follows. */
+    /**
+     * Takes the entities for the next notification as JSON; empty if none is due. Otherwise the caller must call
+     * {@link #sent}.
+     */
     synchronized List<Object> take(Subscription subscription, Instant now) {
         if (!subscription.isActive(now)) {
             abandon();
@@ -47,7 +52,7 @@ final class Outbox {
         return taken;
     }
 
-    /** Whether a subscription by interval is due; the next interval begins then. */
+    /** Returns whether a periodic subscription is due, and if so starts the next interval. */
     synchronized boolean beginsRound(Subscription subscription, Instant now) {
         boolean due = subscription.interval().isPresent()
                 && hasPassed(subscription.interval(), lastRound.or(tally::lastNotification), now);
@@ -70,12 +75,12 @@ final class Outbox {
         tally = changes > 0 ? tally.dropped(changes) : tally;
     }
 
-    /** This node begins to lead: it counts on from the last leader's figures, unless it was that one. */
+    /** On becoming leader, continues from the previous leader's statistics, unless this node's own are newer. */
     synchronized void resume(Tally shelved, Instant now) {
         tally = (shelved.count("timesSent") >= tally.count("timesSent") ? shelved : tally).interrupted(now);
     }
 
-    /** Nothing that waits is told any more: the subscription rests, or another node tells it newer things. */
+    /** Drops all pending items, because the subscription is inactive or another node now sends newer data. */
     synchronized void abandon() {
         dropped(waiting.size());
         waiting.clear();
@@ -85,7 +90,7 @@ final class Outbox {
         return tally;
     }
 
-    /** If the journal lacks it. */
+    /** Returns the statistics if they have changed since they were last persisted. */
     synchronized Optional<Tally> unkept() {
         return tally.equals(kept) ? Optional.empty() : Optional.of(tally);
     }

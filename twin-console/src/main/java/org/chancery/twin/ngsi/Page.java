@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A part of a long answer (5.5.9).
+ * One page of results (5.5.9).
  *
- * @param links to its neighbours (6.3.10), still without their type
- * @param count of all results, if it was asked for (6.3.13)
+ * @param links links to the adjacent pages (6.3.10), without the media type
+ * @param count the total number of results, if requested (6.3.13)
  */
 record Page<T>(List<T> items, List<String> links, Optional<Integer> count) {
 
@@ -21,7 +21,7 @@ record Page<T>(List<T> items, List<String> links, Optional<Integer> count) {
     private static final int USUAL = 20;
     private static final int MOST = 1000;
 
-    /** @param match nothing for a candidate that is no result; not asked further than need be */
+    /** @param match returns empty for a candidate that does not match; evaluated only as far as needed */
     static <C, T> Page<T> of(Call call, Iterable<C> candidates, Function<C, Optional<T>> match) {
         int limit = call.number("limit").orElse(USUAL);
         int offset = call.number("offset").orElse(0);

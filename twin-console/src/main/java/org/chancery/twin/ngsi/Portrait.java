@@ -15,8 +15,8 @@ import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 
 /**
- * An entity as NGSI-LD shows it: what is described, reported and desired, all as attributes. Queries, counts and
- * notifications see nothing else, so what is left out here cannot be guessed at through them.
+ * Builds the NGSI-LD view of an entity, with static, reported and desired values as attributes. Queries, counts and
+ * notifications use only this view, so they cannot leak what it omits.
  */
 final class Portrait {
 
@@ -26,10 +26,10 @@ final class Portrait {
         return of(entity, state, List.of());
     }
 
-    /** @param news readings and orders that count instead of the state's, which may have moved on */
+    /** @param news readings and commands that override the state, which may already be newer */
     static Entity of(Entity entity, State state, List<Event> news) {
         if (entity.isPersonal()) {
-            return entity; // a confirmed order tells what was read, too
+            return entity; // a confirmed command would also reveal a reading
         }
         Map<String, Reading> reported = new LinkedHashMap<>(state.reported(entity.id()));
         Map<String, Order> desired = new LinkedHashMap<>(state.desired(entity.id()));
@@ -50,7 +50,7 @@ final class Portrait {
         return new Entity(entity.id(), entity.type(), all);
     }
 
-    /** Whether a device reports where it is. */
+    /** Returns whether a device reports its own position. */
     static boolean moves(Map<String, Reading> reported) {
         return reported.containsKey(Terms.LONGITUDE) && reported.containsKey(Terms.LATITUDE);
     }

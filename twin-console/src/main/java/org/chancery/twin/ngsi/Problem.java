@@ -3,13 +3,13 @@ package org.chancery.twin.ngsi;
 import java.util.Map;
 import org.chancery.twin.Ngsi;
 
-/** A refusal, told as problem details (5.5.2, 5.5.3). */
+/** An NGSI-LD error, returned to the client as problem details (5.5.2, 5.5.3). */
 final class Problem extends RuntimeException {
 
     private static final long serialVersionUID = 1;
     private static final int LONGEST_DETAIL = 1000;
 
-    /** The error types with their statuses (6.3.2); where the standard has none, those of HTTP. */
+    /** The error types and their status codes (6.3.2). Plain HTTP errors are used where the standard defines none. */
     enum Kind {
         INVALID_REQUEST(400, "InvalidRequest"),
         BAD_DATA(400, "BadRequestData"),
@@ -27,7 +27,7 @@ final class Problem extends RuntimeException {
         TOO_LARGE(413, "Content Too Large", false),
         MEDIA_TYPE(415, "Unsupported Media Type", false),
         UNAVAILABLE(503, "Service Unavailable", false),
-        /** Only before anything is appended: the write may be made again elsewhere. */
+        /** Thrown only before anything is appended, so the write can be retried on another node. */
         NOT_LEADING(503, "Service Unavailable", false),
         UNKNOWN_OUTCOME(504, "Gateway Timeout", false);
 
@@ -69,7 +69,7 @@ final class Problem extends RuntimeException {
         return Kind.UNSUPPORTED.because(what + " is outside the supported subset of NGSI-LD.");
     }
 
-    /** @param detail of the {@link Kind#BAD_DATA} that is thrown otherwise */
+    /** @param detail the message of the {@link Kind#BAD_DATA} error thrown if the condition is false */
     static void require(boolean holds, String detail) {
         if (!holds) {
             throw bad(detail);

@@ -10,7 +10,7 @@ import org.chancery.twin.Attribute;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Ngsi.Response;
 
-/** Describing one entity (5.6.1 to 5.6.6, 5.6.17 to 5.6.19). */
+/** Creates, updates and deletes single entities (5.6.1 to 5.6.6, 5.6.17 to 5.6.19). */
 record Provision(Scribe scribe) {
 
     Response create(Call call) {
@@ -61,7 +61,7 @@ record Provision(Scribe scribe) {
         if (kept.isEmpty()) {
             return Call.DONE;
         }
-        // the answer has no context, so its names are IRIs
+        // the response has no context, so names are full IRIs
         List<String> updated = fragment.attributes().keySet().stream()
                 .filter(name -> !kept.contains(name))
                 .map(Context::iri)
@@ -99,7 +99,7 @@ record Provision(Scribe scribe) {
         return Call.DONE;
     }
 
-    /** {@code deleteAll} makes no difference, since an attribute has one instance. */
+    /** Deletes an attribute. {@code deleteAll} has no effect, since an attribute has only one instance. */
     Response deleteAttribute(Call call) {
         call.offers("deleteAll");
         String id = id(call);

@@ -8,10 +8,10 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.chancery.twin.Attribute;
 
-/** A condition of the query language (4.9); {@link QParser} makes one. */
+/** A condition in the query language (4.9), created by {@link QParser}. */
 sealed interface Q {
 
-    /** @param instances by an attribute's name: its present one, or those of a span of time */
+    /** @param instances returns an attribute's current instance, or its instances in a time range */
     boolean holds(Function<String, List<Attribute>> instances);
 
     record All(List<Q> parts) implements Q {
@@ -29,11 +29,11 @@ sealed interface Q {
     }
 
     /**
-     * Never holds of an entity that lacks its target.
+     * A single term, which never matches an entity that lacks its target.
      *
-     * @param path an attribute, then attributes or members of that
+     * @param path an attribute, followed by its sub-attributes or members
      * @param inside members of the target's value, or a language; {@code *} for any
-     * @param test of the target's values: one, or those of an array
+     * @param test applied to the target's value, or to the elements of an array
      */
     record Term(List<String> path, List<String> inside, Predicate<List<?>> test) implements Q {
         @Override

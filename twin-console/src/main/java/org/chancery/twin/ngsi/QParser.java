@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The grammar of the query language (4.9), without linked entities. */
+/** Parses the query language (4.9), except for linked entities. */
 final class QParser {
 
     private static final int LONGEST = 2000;
@@ -116,7 +116,7 @@ final class QParser {
         return target -> order(target, value).filter(wanted::test).isPresent();
     }
 
-    /** Empty if they are of different types. */
+    /** Compares two values; empty if their types differ. */
     private static Optional<Integer> order(Object target, Object value) {
         return switch (value) {
             case Double number
@@ -148,7 +148,7 @@ final class QParser {
         return Json.instant(bare).orElseThrow(() -> expected("a number, a time, a URI or a quoted string"));
     }
 
-    /** In quotes, or up to the next operator that is outside its own parentheses. */
+    /** Parses a pattern that is either quoted or ends at the next operator outside its own parentheses. */
     private Predicate<Object> pattern() {
         Regex regex = new Regex(next(QUOTED)
                 .map(quoted -> quoted.substring(1, quoted.length() - 1))

@@ -5,7 +5,9 @@ import com.google.re2j.PatternSyntaxException;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A caller's regular expression. RE2 never backtracks: the time is that of the text times the program's size. */
+/**
+ * A client-supplied regular expression. RE2 never backtracks, so run time is bounded by text length times program size.
+ */
 public final class Regex implements Predicate<String> {
 
     public static final String TOO_COMPLEX = "The regular expression is too long, or repeats too much.";
@@ -25,8 +27,8 @@ public final class Regex implements Predicate<String> {
     }
 
     /**
-     * @return empty if it is {@link #TOO_COMPLEX}
-     * @throws PatternSyntaxException if it is none
+     * @return empty if the expression is {@link #TOO_COMPLEX}
+     * @throws PatternSyntaxException if the expression is invalid
      */
     public static Optional<Pattern> bounded(String text) {
         return Optional.of(text)
@@ -35,7 +37,7 @@ public final class Regex implements Predicate<String> {
                 .filter(pattern -> pattern.programSize() <= LARGEST_PROGRAM);
     }
 
-    /** Counts multiply when they are nested, which takes a group, and compiling writes them all out. */
+    /** Estimates the expansion during compilation. Repetition counts multiply when nested, which requires a group. */
     private static double repetitions(String text) {
         return text.contains(")")
                 ? COUNT.matcher(text)
@@ -45,7 +47,7 @@ public final class Regex implements Predicate<String> {
                 : 1;
     }
 
-    /** Whether it is found anywhere in the text. */
+    /** Returns whether the pattern matches anywhere in the text. */
     @Override
     public boolean test(String text) {
         return pattern.matcher(text).find();

@@ -21,9 +21,8 @@ import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.ngsi.Problem.Kind;
 
 /**
- * Takes a write to the node that leads, over the members' own connections; there it passes all checks again. One that
- * was sent to a dead leader has an outcome that nobody knows, so the leader is asked first whether it is there: that
- * question can be repeated until an election is over.
+ * Forwards a write over the cluster connections to the leader, which repeats all checks. A write sent to a dead leader
+ * has an unknown outcome, so the leader is probed first. The probe can safely be retried until an election finishes.
  */
 final class Relay {
 
@@ -38,7 +37,7 @@ final class Relay {
     private static final Duration ANSWER = Duration.ofSeconds(2);
     private static final Duration COMMIT = Duration.ofSeconds(60);
 
-    /** All that a write reads. The caller's password stays here. */
+    /** The only headers that a write needs. The caller's credentials are not forwarded. */
     private static final Set<String> PASSED_ON = Set.of("content-type", "link");
 
     private final Members members;
@@ -46,7 +45,7 @@ final class Relay {
     private final Function<Errand, Optional<Response>> here;
     private final Semaphore places = new Semaphore(MOST_AT_ONCE);
 
-    /** @param here this node's own answer; empty if it does not lead, and so has changed nothing */
+    /** @param here handles a request locally; returns empty, having changed nothing, if this node is not the leader */
     Relay(Members members, Journal journal, Function<Errand, Optional<Response>> here) {
         this.members = members;
         this.journal = journal;
@@ -59,7 +58,7 @@ final class Relay {
                         .orElse(NO));
     }
 
-    /** @return empty if no node took it within the time of an election; nothing was changed then */
+    /** @return empty if no node accepted the write within the election timeout; nothing was changed */
     Optional<Response> take(Errand errand) {
         if (!places.tryAcquire()) {
             return Optional.of(Kind.UNAVAILABLE
@@ -91,7 +90,7 @@ final class Relay {
         }
     }
 
-    /** Waits a little until this node shows what was written, so that the caller finds it here. */
+    /** Sends the write and waits briefly until it is visible on this node, so the caller can read its own write. */
     private Optional<Response> shown(String leader, Errand errand) {
         CompletableFuture<Boolean> shown = new CompletableFuture<>();
         try (AutoCloseable following = journal.follow(events -> {

@@ -10,10 +10,10 @@ import org.chancery.twin.Attribute;
 import org.chancery.twin.Entity;
 
 /**
- * How a caller wants entities written: normalized (4.5.1), simplified (4.5.4) or as GeoJSON (4.5.16).
+ * The requested output format for entities: normalized (4.5.1), simplified (4.5.4) or GeoJSON (4.5.16).
  *
- * @param attributes the only ones to show; empty for all
- * @param languages of which one is to be shown (4.15); empty for all
+ * @param attributes the attributes to include; empty for all
+ * @param languages the preferred languages, of which one is returned (4.15); empty for all
  */
 record Representation(
         Context context, boolean simplified, Set<String> attributes, List<Locale.LanguageRange> languages) {
@@ -63,7 +63,7 @@ record Representation(
         return holder.equals("languageMap") ? Map.of(holder, normalized.get(holder)) : normalized.get(holder);
     }
 
-    /** @param geometry the attribute that is the feature's */
+    /** @param geometry the attribute to use as the feature's geometry */
     Map<String, Object> feature(Entity entity, String geometry) {
         return feature(json(entity), entity, geometry);
     }

@@ -14,8 +14,8 @@ import org.chancery.twin.Journal;
 import org.chancery.twin.ngsi.Problem.Kind;
 
 /**
- * The one way to the journal. An event holds a whole entity, so writers take turns from reading to the commit: else
- * the second would undo the first.
+ * The only path from this API to the journal. An event holds a whole entity, so writers hold a lock from read to commit
+ * to prevent lost updates.
  */
 final class Scribe {
 
@@ -38,7 +38,7 @@ final class Scribe {
         return actor.is(Actor.Role.ADMINISTRATOR) || actor.is(Actor.Role.CITY_OPERATOR);
     }
 
-    /** Commits what the work has put into the draft, unless it throws. */
+    /** Runs the operation and commits its changes, unless it throws. */
     void write(Call call, Consumer<Draft> work) {
         if (!isWriter(call.actor())) {
             throw Kind.FORBIDDEN.because("Only city operators and administrators can write. Nothing was changed.");

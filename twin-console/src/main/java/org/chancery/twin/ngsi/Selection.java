@@ -18,10 +18,10 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.State;
 
 /**
- * Which entities a query or a subscription is about (5.7.2.4).
+ * Selects the entities of a query or subscription (5.7.2.4).
  *
- * @param selectors one of which must take an entity; none for all
- * @param attributes one of which it must have; none for any
+ * @param selectors at least one must match; empty for all entities
+ * @param attributes the entity must have at least one; empty for no restriction
  */
 record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q, Optional<GeoQuery> geo) {
 
@@ -29,10 +29,14 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
 
     private static final int MOST_SELECTORS = 100;
 
-    /** Of the machine, not of the city: it bounds work. */
+    /** Measured in system time, not on the twin's clock, because it limits load. */
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** 5.2.33. No ids is any. @param types empty for any */
+    /**
+     * An entity selector (5.2.33). An empty set of ids matches any id.
+     *
+     * @param types empty for any type
+     */
     record Selector(Optional<Set<String>> types, Set<String> ids, Optional<Regex> pattern) {
 
         static Selector read(Object json, Context context) {
@@ -45,7 +49,10 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
                     Json.member(members, "idPattern").map(pattern -> new Regex(Json.text(pattern, "idPattern"))));
         }
 
-        /** An entity has one type, so it has all that an alternative names only if those are the same. */
+        /**
+         * Parses a type selection. An entity has one type, so a conjunction can match only if all its types are the
+         * same.
+         */
         private static Optional<Set<String>> types(String selection, Context context) {
             if (selection.equals("*")) {
                 return Optional.empty();
@@ -57,7 +64,7 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
                     .collect(Collectors.toSet()));
         }
 
-        /** The selection language (4.17): an entity is to have all the types of one of these. */
+        /** Parses the type selection language (4.17). An entity must have all types of one alternative. */
         static List<List<String>> alternatives(String selection) {
             List<String> parts = List.of(selection.split("[,|]", -1));
             requireFew(parts);
@@ -76,7 +83,7 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
         }
     }
 
-    /** From the parameters of an address. */
+    /** Creates a filter from URL parameters. */
     static Selection of(Call call, Context context) {
         Map<String, Object> selector = call.parameters("type idPattern");
         selector.putIfAbsent("type", "*");
@@ -91,13 +98,13 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
         return selection.narrowed(call.parameter("type").isPresent() || call.flag("local"));
     }
 
-    /** From a Query (5.2.23). */
+    /** Creates a filter from a Query body (5.2.23). */
     static Selection of(Call call, Map<String, Object> query, Context context) {
         require("Query".equals(query.get("type")), "The body's type must be Query.");
         return read(query, context).narrowed(query.containsKey("entities") || call.flag("local"));
     }
 
-    /** The members that a Query and a Subscription share. */
+    /** Parses the members common to a Query and a Subscription. */
     static Selection read(Map<String, Object> json, Context context) {
         List<?> entities = Json.member(json, "entities")
                 .map(all -> Json.list(all, "entities"))
@@ -112,7 +119,10 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
                 Json.member(json, "geoQ").map(geo -> GeoQuery.read(geo, context)));
     }
 
-    /** In a body, too, {@code q} may be percent-encoded. A plus, and a per cent sign that begins no escape, stay. */
+    /**
+     * Decodes {@code q}, which may be percent-encoded even in a body. Keeps plus signs, and percent signs that start no
+     * escape.
+     */
     private static String decoded(String q) {
         return URLDecoder.decode(q.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
     }
@@ -141,7 +151,7 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
         return this;
     }
 
-    /** By its id and type alone. */
+    /** Returns whether the entity matches by id and type alone. */
     boolean names(Entity entity) {
         return selectors.isEmpty() || selectors.stream().anyMatch(selector -> selector.takes(entity));
     }
@@ -161,7 +171,11 @@ record Selection(List<Selector> selectors, Set<String> attributes, Optional<Q> q
         return Stream.ofNullable(portrait.attributes().get(name)).toList();
     }
 
-    /** In the order of their ids. @param result of the portrait of an entity that is {@linkplain #names named} */
+    /**
+     * Returns one page of results, sorted by id.
+     *
+     * @param result maps the NGSI-LD view of each {@linkplain #names selected} entity
+     */
     <T> Page<T> page(Call call, Function<Entity, Optional<T>> result) {
         State state = call.mirror().now();
         long began = System.nanoTime();

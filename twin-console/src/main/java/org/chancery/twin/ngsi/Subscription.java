@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What somebody wants to be told (5.2.12), ready for use.
+ * A parsed and validated subscription (5.2.12).
  *
  * @param watched empty for all attributes
- * @param interval between notifications of all that it selects, which come instead of those of changes
+ * @param interval the period of notifications about all selected entities, which replace change notifications
  */
 record Subscription(
         String id,
@@ -57,12 +57,12 @@ record Subscription(
     }
 
     /**
-     * A subscription on its shelf.
+     * The persisted form of a subscription.
      *
      * @param owner a person's pseudonym
-     * @param members as they were given, but with IRIs for types and attributes
-     * @param ofQ in which {@code q} is written
-     * @param ofNotifications in which those are written
+     * @param members as submitted, but with types and attributes expanded to IRIs
+     * @param ofQ the context of {@code q}
+     * @param ofNotifications the context of notifications
      */
     record Stored(String owner, Map<String, Object> members, Context ofQ, Context ofNotifications) {
 

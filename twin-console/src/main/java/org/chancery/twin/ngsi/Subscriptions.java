@@ -15,8 +15,8 @@ import org.chancery.twin.ngsi.Problem.Kind;
 import org.chancery.twin.ngsi.Subscription.Stored;
 
 /**
- * Making, changing, reading and ending subscriptions (5.8.1 to 5.8.5). Every reader sees all of them and how they fare;
- * only its owner sees an endpoint beyond its host, and changes it.
+ * Creates, updates, reads and deletes subscriptions (5.8.1 to 5.8.5). Every reader sees all subscriptions and their
+ * statistics. Only the owner can update one or see more of its endpoint than the host.
  */
 record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock clock) {
 
@@ -55,7 +55,7 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
         return Call.DONE;
     }
 
-    /** Each given member stands for the old one (5.5.8). */
+    /** Replaces each given member (5.5.8) and validates the result. */
     private Stored amended(Stored before, Map<String, Object> given, Context context, Call call) {
         Map<String, Object> members = Json.object(before.members(), "A subscription");
         members.putAll(renamed(given, term -> Context.iri(context.stored(term))));
@@ -146,7 +146,7 @@ record Subscriptions(Scribe scribe, Notifier notifier, List<String> hosts, Clock
                 .orElseThrow(() -> Problem.notFound("subscription " + id(call)));
     }
 
-    /** With other names wherever a subscription names types and attributes, {@code q} aside. */
+    /** Maps all type and attribute names in a subscription, except those in {@code q}. */
     private static Map<String, Object> renamed(Map<String, Object> members, UnaryOperator<String> names) {
         UnaryOperator<Object> attributes = all ->
                 Json.texts(all, "A list of attributes").stream().map(names).toList();

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a subscription fares (5.2.14.2). Beyond the standard: {@code lastError} says why the last failure was one, {@code
- * timesDropped} counts changes for which there was no room, and {@code lastInterruption} is when a node last began to
- * lead, before which changes may have gone untold. A count of nothing is left out. Immutable.
+ * The delivery statistics of a subscription (5.2.14.2), with three extensions. {@code lastError} is the reason for the
+ * last failure, and {@code timesDropped} counts changes lost to overflow. {@code lastInterruption} is when a node last
+ * became leader; earlier changes may not have been notified. Zero counts are omitted. Immutable.
  */
 record Tally(Map<String, Object> json) {
 
@@ -28,7 +28,7 @@ record Tally(Map<String, Object> json) {
         return Json.member(json, "lastNotification").map(when -> Instant.parse((String) when));
     }
 
-    /** @param failure empty if it arrived */
+    /** @param failure empty if the notification was delivered */
     Tally sent(Instant at, Optional<String> failure) {
         String when = at.toString();
         Tally sent = with("timesSent", count("timesSent") + 1, "lastNotification", when);

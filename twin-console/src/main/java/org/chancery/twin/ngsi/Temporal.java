@@ -15,7 +15,7 @@ import org.chancery.twin.Ngsi.Response;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
-/** What devices reported over time (4.11, 5.7.3, 5.7.4), without the readings that were rejected. One per request. */
+/** Queries readings over time (4.11, 5.7.3, 5.7.4), excluding rejected ones. One instance per request. */
 final class Temporal {
 
     private static final String SPAN = "timerel timeAt endTimeAt timeproperty lastN";
@@ -34,7 +34,7 @@ final class Temporal {
     private final Optional<Integer> lastN;
     private int told;
 
-    /** @param span of the data type TemporalQuery (5.2.21) */
+    /** @param span a TemporalQuery (5.2.21) */
     private Temporal(Call call, Context context, Set<String> attributes, Map<String, Object> span) {
         this.call = call;
         this.context = context;
@@ -79,7 +79,7 @@ final class Temporal {
         return found(call, context, Selection.of(call, context), call.parameters(SPAN));
     }
 
-    /** 6.24 */
+    /** Handles a temporal query sent by POST (6.24). */
     static Response queryByBody(Call call) {
         call.offers(SHAPE, Page.PARAMETERS);
         Map<String, Object> query = Json.object(
@@ -101,7 +101,7 @@ final class Temporal {
         return Call.found(found, temporal.media, context, page.headers(temporal.media));
     }
 
-    /** The attributes that have a past. */
+    /** Returns the attributes that have a history. */
     private Set<String> live(Entity entity) {
         Map<String, Reading> reported = call.mirror().now().reported(entity.id());
         Set<String> names = new TreeSet<>(reported.keySet());
@@ -111,7 +111,7 @@ final class Temporal {
         return entity.isPersonal() ? Set.of() : names;
     }
 
-    /** Those of them that are asked for. */
+    /** Returns the requested attributes that have a history. */
     private List<String> reported(Entity entity) {
         return live(entity).stream()
                 .filter(name -> attributes.isEmpty() || attributes.contains(name))
@@ -122,12 +122,15 @@ final class Temporal {
         return reported(entity).stream().anyMatch(name -> !past(entity, name, 1).isEmpty());
     }
 
-    /** For {@code q} and a geoquery: the readings of the span, or what is described now. */
+    /** Returns the input for {@code q} and geoqueries: the readings in the range, or the current static value. */
     private List<Attribute> instances(Entity entity, String name) {
         return live(entity).contains(name) ? past(entity, name, Integer.MAX_VALUE) : Selection.present(entity, name);
     }
 
-    /** Oldest first. A place is a longitude and a latitude of one moment. */
+    /**
+     * Returns an attribute's instances, oldest first. A location pairs a longitude and a latitude with the same
+     * timestamp.
+     */
     private List<Attribute> past(Entity entity, String name, int wanted) {
         if (!name.equals(Terms.LOCATION)) {
             return newest(entity, name, wanted).stream()
@@ -142,7 +145,10 @@ final class Temporal {
                 .toList();
     }
 
-    /** Oldest first. History does not pass over rejected readings, so it is asked for more until they are made up for. */
+    /**
+     * Returns the newest non-rejected readings, oldest first. The history includes rejected ones, so the fetch size
+     * grows until there are enough.
+     */
     private List<Reading> newest(Entity entity, String name, int wanted) {
         for (int asked = Math.min(wanted, MOST_OF_AN_ATTRIBUTE + 1);
                 ;
@@ -158,7 +164,7 @@ final class Temporal {
         }
     }
 
-    /** 4.5.7, or simplified 4.5.9 */
+    /** Writes the temporal representation (4.5.7) or its simplified form (4.5.9). */
     private Map<String, Object> json(Entity entity) {
         Map<String, Object> json = Json.of("id", entity.id(), "type", context.shown(entity.type()));
         for (String name : reported(entity)) {

@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.chancery.twin.Terms;
 
-/** The terms of the two contexts that are built in, and what the city's readings are measured in. */
+/** The terms of the two built-in contexts, and the units of the city's readings. */
 public final class Vocabulary {
 
     static final String NGSI_LD = "https://uri.etsi.org/ngsi-ld/";
 
-    /** Of terms that no context defines (4.4). */
+    /** The namespace of terms that no context defines (4.4). */
     public static final String DEFAULT = NGSI_LD + "default-context/";
 
     static final String QUALITY = "quality";
@@ -40,7 +40,7 @@ public final class Vocabulary {
             Terms.COMPANY,
             Terms.LICENCE);
 
-    /** Common codes of UN/CEFACT. */
+    /** UN/CEFACT common codes, by attribute. */
     static final Map<String, String> UNITS = Map.ofEntries(
             Map.entry(Terms.OCCUPANCY, "P1"),
             Map.entry(Terms.SPEED, "KMH"),
@@ -57,7 +57,7 @@ public final class Vocabulary {
     private static final List<String> ORDERED =
             List.of(Terms.PROGRAMME, Terms.MESSAGE, Terms.SERVICE, Terms.SWITCH, Terms.REGIME);
 
-    /** What only devices and cases say of an entity of the city. */
+    /** The attributes of city entities that only devices and cases may set. */
     static final Set<String> LIVE = Set.copyOf(Stream.of(
                     UNITS.keySet().stream(), ORDERED.stream(), ORDERED.stream().map(Vocabulary::desired))
             .flatMap(names -> names)
@@ -97,7 +97,7 @@ public final class Vocabulary {
 
     static final Map<String, String> CITY_TERMS = new TreeMap<>();
 
-    /** Those terms of the core context that may name a type or an attribute, and its prefix. They never change. */
+    /** The core context's prefix, and those of its terms that can name a type or attribute. They never change. */
     static final Map<String, String> CORE_TERMS = new TreeMap<>(
             Map.of("description", "http://purl.org/dc/terms/description", "title", "http://purl.org/dc/terms/title"));
 
@@ -112,17 +112,17 @@ public final class Vocabulary {
 
     private Vocabulary() {}
 
-    /** Of a type or an attribute as entities have it, in JSON-LD and in RDF alike. */
+    /** Returns the IRI of a stored type or attribute name, used in both JSON-LD and RDF. */
     public static String iri(String name) {
         return Context.iri(name);
     }
 
-    /** The attribute that tells what is desired of this one: {@code desiredProgramme}. */
+    /** Returns the name of the attribute that holds the desired value, such as {@code desiredProgramme}. */
     static String desired(String attribute) {
         return "desired" + Character.toUpperCase(attribute.charAt(0)) + attribute.substring(1);
     }
 
-    /** The value of {@code @context} in the document of this name; the city's includes the core. */
+    /** Returns the {@code @context} value of a built-in context. The city context includes the core. */
     static Optional<Map<String, Object>> context(String name) {
         Map<String, Object> terms = new TreeMap<>(core());
         if (name.equals("city")) {
@@ -131,7 +131,7 @@ public final class Vocabulary {
         return Optional.of(terms).filter(any -> name.equals("city") || name.equals("core"));
     }
 
-    /** As much of the core context (annex B) as it takes to read our entities and notifications as JSON-LD. */
+    /** Returns the subset of the core context (annex B) needed to read our entities and notifications as JSON-LD. */
     private static Map<String, Object> core() {
         Map<String, Object> terms = Json.of("@version", 1.1, "@vocab", DEFAULT, "id", "@id", "type", "@type");
         terms.putAll(CORE_TERMS);

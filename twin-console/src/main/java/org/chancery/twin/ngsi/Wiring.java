@@ -7,21 +7,21 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
 /**
- * The part of a description on which it rests which readings are believed, what is watched and where orders go; and
- * which licences there are. Like the enrolment of devices it is for administrators, or an operator could act on the
- * city without a case.
+ * The entity data that determines which readings are trusted, what is monitored, where commands go and which licences
+ * exist. Like device enrolment, it is restricted to administrators; otherwise an operator could act on the city without
+ * a case.
  */
 final class Wiring {
 
-    /** Of the city's types, all others are wired: also one that is added. */
+    /** All other city types, including any added later, are part of the topology. */
     private static final Set<String> UNWIRED = Set.of(Terms.PARCEL, Terms.BUILDING, Terms.SCHOOL, Terms.COMPANY);
 
-    /** With one of these, an entity of any type takes part. */
+    /** An entity of any type is part of the topology if it has one of these. */
     private static final List<String> MARKS = List.of(Terms.ON_CORRIDOR, Terms.PERIOD, Terms.PERSONAL);
 
     private Wiring() {}
 
-    /** Each is empty where there is no such entity. */
+    /** Returns whether a change affects the topology. An empty argument means that the entity does not exist. */
     static boolean differs(Optional<Entity> before, Optional<Entity> after) {
         return !before.flatMap(Wiring::of).equals(after.flatMap(Wiring::of));
     }

@@ -17,26 +17,26 @@ import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 
 /**
- * Gives readings their {@link Quality}. A value is borne out by its {@linkplain Terms#NEIGHBOURS neighbours} if it lies
- * between theirs or near one of them: a jam that one neighbour sees too is believed, and what a device says alone is
- * suspect from its first reading on. It remembers a few numbers of each attribute. For one thread.
+ * Assigns a {@link Quality} to each reading. A value is corroborated if it lies between its
+ * {@linkplain Terms#NEIGHBOURS neighbours'} values or near one of them. A jam that one neighbour also sees is trusted,
+ * while an uncorroborated value is suspect from the first reading. Keeps a few numbers per attribute. Not thread-safe.
  */
 public final class Assessor {
 
-    /** A neighbour's value counts for three of its periods, and at least this long. */
+    /** A neighbour's value stays usable for three of its periods, and at least this long. */
     private static final long FRESH_MILLIS = Duration.ofMinutes(5).toMillis();
 
     private final Function<String, Optional<Entity>> entities;
     private final Function<String, Map<String, Reading>> reported;
     private final Map<String, Map<String, Series>> remembered = new HashMap<>();
 
-    /** Goes on from what the city's devices have reported. */
+    /** Creates an assessor that resumes from the current readings. */
     public Assessor(State city) {
         this.entities = city::entity;
         this.reported = city::reported;
     }
 
-    /** For a city that has no past. */
+    /** Creates an assessor for a city without earlier readings. */
     public Assessor(Collection<Entity> city) {
         Map<String, Entity> byId = new HashMap<>();
         city.forEach(entity -> byId.put(entity.id(), entity));
@@ -45,10 +45,10 @@ public final class Assessor {
     }
 
     /**
-     * Readings that are handed over together bear each other out, in whatever order they stand.
+     * Assesses readings. Those passed together corroborate each other, regardless of their order.
      *
-     * @param readings each device's in the order in which it sent them; those that are rejected already stay so
-     * @return the same in the same order, each with its quality
+     * @param readings in sending order per device; already rejected ones stay rejected
+     * @return the readings in the same order, with their quality set
      */
     public List<Reading> assess(List<Reading> readings) {
         List<Reading> assessed = new ArrayList<>(readings.size());
@@ -67,7 +67,7 @@ public final class Assessor {
         return assessed;
     }
 
-    /** @param series null if there is no more to be said of it */
+    /** @param series null if the quality is already final */
     private record Noted(Reading reading, Entity device, Series series) {}
 
     private static Noted note(Reading reading, Entity device, Series series) {
@@ -81,7 +81,7 @@ public final class Assessor {
             return new Noted(with(reading, Quality.TRUSTED), device, null);
         }
         double value = (Double) reading.value();
-        // The next one is held against this one, so that a meter that was exchanged is believed again.
+        // The next reading is compared with this one, so a replaced meter becomes trusted again.
         boolean backwards = reading.attribute().equals(Terms.ENERGY) && value < series.value();
         series.note(reading.at().toEpochMilli(), value);
         return backwards
@@ -107,7 +107,7 @@ public final class Assessor {
         if (isStuck(noted) && neighbours.stream().noneMatch(other -> other.value() == own.value())) {
             return Quality.STUCK;
         }
-        if (neighbours.isEmpty()) { // nobody clears a suspicion by waiting until the neighbours are silent
+        if (neighbours.isEmpty()) { // a suspect device must not become trusted just because its neighbours fall silent
             return own.quality() == Quality.STUCK
                             || noted.device().links(Terms.NEIGHBOURS).isEmpty()
                     ? Quality.TRUSTED
@@ -136,7 +136,7 @@ public final class Assessor {
         return drifts ? Quality.DRIFTING : disagrees ? Quality.NEIGHBOURS_DISAGREE : Quality.TRUSTED;
     }
 
-    /** An empty road and a consumer that is off report the same for hours, and are right. */
+    /** Detects a stuck sensor. An empty road or a switched-off load can correctly report the same value for hours. */
     private boolean isStuck(Noted noted) {
         Entity device = noted.device();
         if (!noted.series().isFrozen()) {
@@ -147,7 +147,7 @@ public final class Assessor {
                 Series occupancy = series(device, Terms.OCCUPANCY);
                 yield occupancy.isFrozen() && occupancy.value() > 0;
             }
-            case Terms.METER -> { // a steady load is none, as long as the count goes on
+            case Terms.METER -> { // a steady load is not stuck while the energy total keeps rising
                 Series energy = series(device, Terms.ENERGY);
                 yield series(device, Terms.POWER).hasBeenBusy() && (energy.isFrozen() || Double.isNaN(energy.value()));
             }
@@ -164,7 +164,7 @@ public final class Assessor {
             Series series = other == null ? null : series(other, noted.reading().attribute());
             if (series != null
                     && series != noted.series()
-                    && (!other.isPersonal() || noted.device().isPersonal()) // a quality tells of the neighbours
+                    && (!other.isPersonal() || noted.device().isPersonal()) // the quality leaks information about neighbours
                     && series.quality() != Quality.STUCK
                     && series.isKnownAround(at, freshMillis(other))) {
                 heard.add(series);
@@ -179,7 +179,7 @@ public final class Assessor {
                 : FRESH_MILLIS;
     }
 
-    /** Null for an attribute of which nothing is expected. */
+    /** Returns the series state, or null for an attribute without a quality profile. */
     private Series series(Entity device, String attribute) {
         Measure measure = Measure.of(device.type(), attribute).orElse(null);
         if (measure == null) {

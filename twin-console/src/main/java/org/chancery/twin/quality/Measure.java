@@ -6,16 +6,16 @@ import java.util.Optional;
 import org.chancery.twin.Terms;
 
 /**
- * What is expected of one attribute of one type of device. Lamps have none: one that is dark, or burns by day, tells the
- * truth, and is what an inspector is sent for.
+ * The expected behaviour of one attribute of one device type. Lamps have no profile: one that is dark, or lit by day,
+ * reports correctly and needs an inspection.
  *
- * @param frozenAfter so long no working sensor reports the very same value, unless it has nothing to measure
- * @param agreement how far one reading may lie beyond all of its neighbours'
- * @param drift the same for the mean over hours
+ * @param frozenAfter no working sensor reports an identical value for this long, unless it has nothing to measure
+ * @param agreement how far one reading may lie outside the range of its neighbours
+ * @param drift the same tolerance for the mean over several hours
  */
 record Measure(Duration frozenAfter, Optional<Tolerance> agreement, Optional<Tolerance> drift) {
 
-    /** The greater of an amount in the attribute's unit and a share of the greater value. */
+    /** The larger of an absolute amount, in the attribute's unit, and a fraction of the larger value. */
     record Tolerance(double amount, double share) {
 
         double at(double level) {

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.chancery.twin.Terms;
 
-/** What the attributes of {@link Terms} can be at all. Of others nothing is known, and so anything is possible. */
+/** The possible values of the attributes in {@link Terms}. Other attributes may have any value. */
 final class Possible {
 
     private static final Map<String, Predicate<Object>> VALUES = Map.ofEntries(

@@ -4,16 +4,16 @@ import java.time.Duration;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
-/** What is remembered of one attribute of one device. Times are the device's, in milliseconds. */
+/** The assessment state of one attribute of one device. Times are device times in milliseconds. */
 final class Series {
 
-    /** Fewer equal values are chance, however far apart. */
+    /** Fewer equal values count as coincidence, however far apart they are. */
     private static final int FEWEST_EQUAL = 6;
 
-    /** The time constant of the mean that shows a drift. */
+    /** The time constant of the moving average that detects drift. */
     private static final double DRIFT_MILLIS = Duration.ofHours(3).toMillis();
 
-    /** One reading after a long silence stands for no more than this. */
+    /** Limits the weight of one reading after a long silence. */
     private static final long LONGEST_STEP = Duration.ofHours(1).toMillis();
 
     private final Measure measure;
@@ -30,7 +30,7 @@ final class Series {
         this.measure = measure;
     }
 
-    /** Goes on from what another node, or an earlier run, made of it: a suspicion outlives a failover. */
+    /** Resumes from a reading assessed by another node or an earlier run, so a suspicion survives failover. */
     void resume(Reading last, double number) {
         note(last.at().toEpochMilli(), number);
         quality = last.quality();
@@ -60,15 +60,15 @@ final class Series {
         return equal >= FEWEST_EQUAL && at - equalSince >= measure.frozenAfter().toMillis();
     }
 
-    /** Whether it has not been zero for as long as it takes to be frozen. */
+    /** Returns whether the value has been non-zero for at least the freeze duration. */
     boolean hasBeenBusy() {
         return value > 0 && at - idleAt >= measure.frozenAfter().toMillis();
     }
 
     /**
-     * Adds to the mean how far the last value lies beyond the neighbours'. A drift ends at half of what began it.
+     * Adds the last value's deviation from its neighbours to the moving average. A drift ends at half the tolerance.
      *
-     * @return whether it drifts
+     * @return whether the series is drifting
      */
     boolean drifts(double excess, double tolerated) {
         boolean drifting = quality == Quality.DRIFTING;

@@ -1,2 +1,2 @@
-/** How far a reading is believed (ADR 0050). No threads, no clock, no network: readings in, readings out. */
+/** Assesses how far readings can be trusted (ADR 0050). Pure computation, without threads, clock or network. */
 package org.chancery.twin.quality;

@@ -18,9 +18,9 @@ import org.chancery.twin.Sparql;
 import org.chancery.twin.Terms;
 
 /**
- * What a request asks (SPARQL 1.1 Protocol §2.1).
+ * A parsed query request (SPARQL 1.1 Protocol §2.1).
  *
- * @param dataset the protocol's, else the query's; empty if neither names one (§2.1.4)
+ * @param dataset from the protocol parameters, else from the query; empty if neither specifies one (§2.1.4)
  */
 record Asked(Query query, Optional<DatasetDescription> dataset) {
 
@@ -28,7 +28,7 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
     private static final String DIRECT = "application/sparql-query";
     private static final String READ_ONLY = "This endpoint is read-only. Write entities at /ngsi-ld/v1.";
 
-    /** @throws Refusal if it is no query operation */
+    /** @throws Refusal if the request is not a valid query operation */
     static Asked by(Sparql.Request request) {
         if (request.body().length + request.parameters().length() > Sparql.LONGEST) {
             throw new Refusal(413, "A query is limited to " + Sparql.LONGEST + " bytes.");
@@ -53,7 +53,7 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
                 parameters.getOrDefault("named-graph-uri", List.of()));
         Optional<DatasetDescription> dataset =
                 Optional.ofNullable(named.isEmpty() ? query.getDatasetDescription() : named);
-        query.getGraphURIs().clear(); // or Jena would choose from the chosen once more
+        query.getGraphURIs().clear(); // otherwise Jena would apply the dataset selection twice
         query.getNamedGraphURIs().clear();
         return new Asked(query, dataset);
     }
@@ -90,7 +90,9 @@ record Asked(Query query, Optional<DatasetDescription> dataset) {
         }
     }
 
-    /** In the standard's syntax, without Jena's additions; a base of its own, or it would be this process's folder. */
+    /**
+     * Parses standard syntax, without Jena's extensions. Sets a base IRI, since the default is the working directory.
+     */
     static Query parsed(String text) {
         Query query = new Query();
         query.getPrefixMapping().setNsPrefixes(Vocabulary.PREFIXES);

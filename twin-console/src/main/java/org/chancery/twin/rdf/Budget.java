@@ -3,19 +3,21 @@ package org.chancery.twin.rdf;
 import java.time.Duration;
 import org.apache.jena.query.QueryCancelledException;
 
-/** What one query may still use. For its own thread. */
+/** The resource limits of one query. Confined to the query's thread. */
 final class Budget {
 
     static final Duration LONGEST_RUN = Duration.ofSeconds(10);
 
-    /** That all its operators may give together; whatever sorts or groups holds no more than that. */
+    /** The total across all operators, which also bounds the memory for sorting and grouping. */
     private static final long ROWS = 2_000_000;
-    /** Of a text that it makes, or a few lines could double one until memory ends. */
+    /** Limits computed strings; otherwise a short query could double one until memory runs out. */
     private static final int LONGEST_TEXT = 100_000;
 
     private static final long CHARACTERS = 32_000_000;
 
-    /** Its message says which bound. A cancellation, since a filter takes any other exception for "false". */
+    /**
+     * Thrown when a limit is exceeded. It is a cancellation, because a filter treats any other exception as "false".
+     */
     static final class Exceeded extends QueryCancelledException {
         private static final long serialVersionUID = 1;
 
@@ -35,7 +37,7 @@ final class Budget {
     private long rows;
     private long characters;
 
-    /** Jena's own alarm is heard only between two rows. */
+    /** Cancels the query if it has timed out. Jena checks its own timeout only between rows. */
     void goOn() {
         if (System.nanoTime() - began > LONGEST_RUN.toNanos()) {
             throw new QueryCancelledException();

@@ -36,8 +36,8 @@ import org.chancery.twin.Sparql;
 import org.chancery.twin.Terms;
 
 /**
- * What is described of the city, in a store whose readers hold up neither each other nor its writer, beside the {@link
- * Observations}. It catches up by itself, and before each question.
+ * Combines the {@link Observations} with a store of entity descriptions, whose readers block neither each other nor the
+ * writer. The store is updated in the background and before each query.
  */
 public final class CityGraph implements Graph, AutoCloseable {
 
@@ -57,7 +57,7 @@ public final class CityGraph implements Graph, AutoCloseable {
     private final AutoCloseable following;
     private final Thread keeper;
 
-    /** @param mirror without what personal devices report */
+    /** @param mirror a read model without the readings of personal devices */
     public CityGraph(Journal journal, Mirror mirror) {
         this.mirror = mirror;
         following = journal.follow(this::note);
@@ -97,7 +97,7 @@ public final class CityGraph implements Graph, AutoCloseable {
         described.executeWrite(() -> {
             var triples = described.getDefaultGraph();
             for (String id : List.copyOf(stale)) {
-                stale.remove(id); // first: what changes from here on is noted again
+                stale.remove(id); // removed first, so that a concurrent change marks it again
                 triples.remove(NodeFactory.createURI(id), Node.ANY, Node.ANY);
                 triples.remove(Description.geometry(id), Node.ANY, Node.ANY);
                 mirror.now().entity(id).map(Description::of).ifPresent(all -> all.forEach(triples::add));

@@ -30,7 +30,7 @@ import org.apache.jena.sparql.exec.QueryExecBuilder;
 import org.apache.jena.sparql.pfunction.PropertyFunctionRegistry;
 import org.apache.jena.util.iterator.ExtendedIterator;
 
-/** Executes a query within bounds: no other server, no class of its choosing, and only so much time and memory. */
+/** Executes a query in a sandbox: no remote services, no class loading, and limited time and memory. */
 final class Confined extends OpExecutor {
 
     private static final Functions FUNCTIONS = new Functions();
@@ -54,7 +54,7 @@ final class Confined extends OpExecutor {
                 .set(ARQConstants.registryPropertyFunctions, new PropertyFunctionRegistry() {
                     @Override
                     public boolean manages(String iri) {
-                        return false; // paths ask here whatever the settings say
+                        return false; // property paths consult this registry regardless of the settings
                     }
                 })
                 .set(ARQConstants.registryFunctions, FUNCTIONS)
@@ -68,7 +68,7 @@ final class Confined extends OpExecutor {
         throw new Budget.Exceeded("SERVICE is not supported: this endpoint does not query others.");
     }
 
-    /** A path is followed to its end before it gives a row, so its steps count as rows. */
+    /** Counts each step of a path as a row, because a path is fully evaluated before it yields one. */
     @Override
     protected QueryIterator execute(OpPath path, QueryIterator input) {
         Graph counted = new GraphBase() {
@@ -84,7 +84,7 @@ final class Confined extends OpExecutor {
         return new QueryIterPath(path.getTriplePath(), input, ExecutionContext.copyChangeActiveGraph(execCxt, counted));
     }
 
-    /** What {@code GROUP_CONCAT} has made is a text like any other. */
+    /** Applies the string length limit to {@code GROUP_CONCAT} results. */
     @Override
     protected QueryIterator execute(OpGroup group, QueryIterator input) {
         return new QueryIterConvert(
@@ -97,7 +97,7 @@ final class Confined extends OpExecutor {
                 execCxt);
     }
 
-    /** Each value that is made counts as a row. */
+    /** Counts each computed value as a row. */
     @Override
     protected QueryIterator execute(OpExtend extension, QueryIterator input) {
         QueryIterator rows = exec(extension.getSubOp(), input);

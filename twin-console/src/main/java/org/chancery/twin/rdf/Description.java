@@ -16,7 +16,7 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An entity as triples. Their subjects are the entity and its {@link #geometry}, and no other. */
+/** Converts an entity to triples, whose only subjects are the entity and its {@link #geometry}. */
 final class Description {
 
     private static final RDFDatatype WKT = TypeMapper.getInstance().getSafeTypeByName(Vocabulary.GEO + "wktLiteral");
@@ -51,7 +51,7 @@ final class Description {
         return NodeFactory.createURI(id + GEOMETRY);
     }
 
-    /** Whether it stands neither in the place of another's geometry, nor as what it is not. */
+    /** Returns whether the entity can neither collide with another's geometry node nor claim a false type. */
     static boolean keepsToItself(Entity entity) {
         return !entity.id().endsWith(GEOMETRY) && !entity.attributes().containsKey(RDF.type.getURI());
     }
@@ -74,7 +74,7 @@ final class Description {
         }
     }
 
-    /** GeoSPARQL 1.1, 6.4 and 10.8.1; CRS84 goes without saying. */
+    /** Adds a geometry (GeoSPARQL 1.1, 6.4 and 10.8.1). CRS84 is the default and is omitted. */
     private void place(String name, Node wkt) {
         if (name.equals(Terms.LOCATION)) {
             Node geometry = geometry(self.getURI());

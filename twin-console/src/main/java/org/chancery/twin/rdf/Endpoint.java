@@ -21,7 +21,7 @@ import org.apache.jena.sparql.exec.QueryExec;
 import org.apache.jena.sparql.resultset.ResultsWriter;
 import org.chancery.twin.Sparql;
 
-/** Answers queries over a dataset. A result is whole or refused, never cut off. */
+/** Runs queries on a dataset. A result is either complete or rejected, never truncated. */
 final class Endpoint implements Sparql {
 
     private static final int LARGEST_ANSWER = 32 << 20;
@@ -32,7 +32,7 @@ final class Endpoint implements Sparql {
             List.of(ResultSetLang.RS_JSON, ResultSetLang.RS_XML, ResultSetLang.RS_CSV, ResultSetLang.RS_TSV);
     private static final List<Lang> OF_GRAPHS = List.of(Lang.TURTLE, Lang.NTRIPLES, Lang.RDFXML, Lang.JSONLD);
 
-    /** Lends a dataset that stands still meanwhile. */
+    /** Provides a dataset within a read transaction. */
     interface Data {
         <T> T read(Function<DatasetGraph, T> reader);
     }
@@ -79,7 +79,7 @@ final class Endpoint implements Sparql {
         }
     }
 
-    /** A graph that is named is one of those here, or empty: nothing is fetched. */
+    /** Runs the query. A named graph is either local or empty; nothing is fetched. */
     private static byte[] run(Asked asked, DatasetGraph all, Lang format) {
         DatasetGraph chosen = asked.dataset()
                 .map(named -> DynamicDatasets.dynamicDataset(named, all, false))
@@ -96,7 +96,7 @@ final class Endpoint implements Sparql {
         return out.toByteArray();
     }
 
-    /** A long template makes thousands of triples of each row. */
+    /** Builds a CONSTRUCT result with a size limit, since a long template yields thousands of triples per row. */
     private static Graph constructed(QueryExec running) {
         Graph graph = GraphMemFactory.createDefaultGraph();
         graph.getPrefixMapping().setNsPrefixes(running.getQuery().getPrefixMapping());

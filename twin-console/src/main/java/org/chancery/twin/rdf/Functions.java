@@ -16,15 +16,15 @@ import org.locationtech.jts.io.ParseException;
 import org.locationtech.jts.io.WKTReader;
 
 /**
- * The functions that a query may call by IRI: the casts, and of GeoSPARQL the simple features' relations and {@code
- * geof:distance} in metres. Jena would also load any class that a query names, sleep, print, and with XPath's functions
- * raise to any power.
+ * The allowlist of functions that a query may call by IRI: casts, the GeoSPARQL simple features relations, and
+ * {@code geof:distance} in metres. Jena's default registry would also let a query load any class, sleep, print, and
+ * compute arbitrary powers with XPath functions.
  */
 final class Functions extends FunctionRegistry {
 
     private static final double METRES_PER_DEGREE = 111_195;
 
-    /** Lines cross in as many points as the square of this. */
+    /** Limited because the number of line intersections grows quadratically. */
     private static final int MOST_POSITIONS = 1000;
 
     private static final Map<String, BiPredicate<Geometry, Geometry>> RELATIONS = Map.of(
@@ -70,7 +70,7 @@ final class Functions extends FunctionRegistry {
         return isRegistered(iri) ? super.get(iri) : null;
     }
 
-    /** On a plane that touches the earth there: within a city it errs by less than one in a thousand. */
+    /** Measures on a local tangent plane. Within a city, the error is below 0.1 %. */
     private static double metres(Geometry one, Geometry other) {
         double narrowing = Math.cos(Math.toRadians(one.getCoordinate().y));
         AffineTransformation flat =

@@ -14,13 +14,16 @@ import org.apache.jena.sparql.expr.NodeValue;
 import org.apache.jena.sparql.expr.nodevalue.NodeValueOps;
 import org.chancery.twin.ngsi.Regex;
 
-/** {@code REGEX} and {@code REPLACE} (SPARQL 1.1, 17.4.3.14 and 15) by RE2. Jena's backtrack, and cannot be stopped. */
+/**
+ * Implements {@code REGEX} and {@code REPLACE} (SPARQL 1.1, 17.4.3.14 and 15) with RE2. Jena's versions backtrack and
+ * cannot be cancelled.
+ */
 final class Matching extends ExprFunctionN {
 
     private final boolean replaces;
     private final Budget budget;
 
-    /** What {@link #pattern} was made of: as a rule the same in each row. */
+    /** The source of the cached {@link #pattern}, which is usually the same for every row. */
     private List<String> source = List.of();
 
     private Pattern pattern;
@@ -67,7 +70,7 @@ final class Matching extends ExprFunctionN {
         }
     }
 
-    /** Of the empty matches only a first counts, as in Jena. */
+    /** Replaces all matches. As in Jena, an empty match counts only if it is the first match. */
     private String replaced(Matcher matcher, String replacement) {
         long groups = replacement.chars().filter(it -> it == '$').count();
         StringBuilder made = new StringBuilder();

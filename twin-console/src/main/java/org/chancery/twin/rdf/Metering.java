@@ -26,10 +26,13 @@ import org.apache.jena.sparql.expr.NodeValue;
 import org.apache.jena.sparql.expr.aggregate.AggGroupConcat;
 import org.apache.jena.sparql.expr.aggregate.AggGroupConcatDistinct;
 
-/** Rewrites expressions so that each step in them draws on the budget: one alone could fill the memory, or never end. */
+/**
+ * Rewrites expressions so that each step is charged to the budget. A single expression could otherwise exhaust memory
+ * or never finish.
+ */
 final class Metering extends ExprTransformCopy {
 
-    /** Texts up to this length are paid for with their rows. */
+    /** Strings up to this length are covered by the row limit. */
     private static final int SHORT = 100;
 
     private static final int MOST_DIGITS = 1000;
@@ -94,7 +97,7 @@ final class Metering extends ExprTransformCopy {
                 });
     }
 
-    /** The optimiser has to see conditions as they are, and they make nothing. */
+    /** Wraps a step, except for conditions: the optimiser must see them unchanged, and they create no data. */
     private Expr metered(Expr step) {
         boolean left = step instanceof E_LogicalAnd
                 || step instanceof E_LogicalOr
@@ -105,7 +108,7 @@ final class Metering extends ExprTransformCopy {
         return left ? step : new Meter(step, -SHORT);
     }
 
-    /** Gives the value of its argument, once that is paid for. */
+    /** Charges its argument to the budget and returns it. */
     private final class Meter extends ExprFunction1 {
 
         private final int surcharge;

@@ -20,9 +20,9 @@ import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 
 /**
- * The newest readings as a graph that holds nothing: it looks into the hot state when it is asked. So it is never behind,
- * and ten thousand readings a second, which would cost a store of triples a core, cost it nothing. Each is a {@code
- * sosa:Observation}; a trusted one is also said of its device directly, as {@code city:occupancy 12.5}.
+ * A virtual graph of the newest readings, computed from the in-memory state on each query. It is never stale and has no
+ * write cost, whereas ten thousand readings a second would cost a triple store a full core. Each reading is a
+ * {@code sosa:Observation}. A trusted one is also a direct property of its device, as in {@code city:occupancy 12.5}.
  */
 final class Observations extends GraphBase {
 
@@ -33,7 +33,7 @@ final class Observations extends GraphBase {
 
     private final State city;
 
-    /** @param city without what personal devices report */
+    /** @param city the state without the readings of personal devices */
     Observations(State city) {
         this.city = city;
     }
@@ -56,7 +56,7 @@ final class Observations extends GraphBase {
         return !wanted.isConcrete() || wanted.equals(found);
     }
 
-    /** Whose readings could give such a triple. Joins ask this once a row, so only few patterns may need all. */
+    /** Returns the devices whose readings could match. Joins call this once per row, so full scans must be rare. */
     private Stream<String> devices(Triple wanted) {
         Node subject = wanted.getSubject();
         Node predicate = wanted.getPredicate();

@@ -3,7 +3,7 @@ package org.chancery.twin.rdf;
 import java.nio.charset.StandardCharsets;
 import org.chancery.twin.Sparql;
 
-/** Why a request of the protocol is not answered, with HTTP's status. */
+/** A rejected SPARQL request, with its HTTP status. */
 final class Refusal extends RuntimeException {
 
     private static final long serialVersionUID = 1;

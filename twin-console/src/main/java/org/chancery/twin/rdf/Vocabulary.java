@@ -20,7 +20,7 @@ final class Vocabulary {
     static final Node DESCRIBED = NodeFactory.createURI("urn:chancery:graph:described");
     static final Node REPORTED = NodeFactory.createURI("urn:chancery:graph:reported");
 
-    /** Known to every query. */
+    /** The prefixes predefined for every query. */
     static final PrefixMapping PREFIXES = PrefixMapping.Factory.create()
             .setNsPrefixes(Map.of("city", Terms.NAMESPACE, "sosa", SOSA, "geo", GEO, "geof", GEOF, "uom", UOM))
             .setNsPrefixes(Map.of("rdf", RDF.uri, "rdfs", RDFS.uri, "xsd", XSD.NS))
@@ -29,7 +29,7 @@ final class Vocabulary {
 
     private Vocabulary() {}
 
-    /** A type or an attribute: under the IRI that it has in NGSI-LD. */
+    /** Returns the node for a type or attribute, with the same IRI as in NGSI-LD. */
     static Node term(String name) {
         return NodeFactory.createURI(org.chancery.twin.ngsi.Vocabulary.iri(name));
     }

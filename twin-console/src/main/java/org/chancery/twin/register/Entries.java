@@ -13,9 +13,9 @@ import org.chancery.twin.State;
 import org.chancery.twin.Terms;
 
 /**
- * The entities that a granted case makes. One that founded a company ({@code companyName}, {@code creditCode}) makes it and
- * its business licence; each number that a case entered in a register is a licence. They have the case's {@code address},
- * for which {@link Sites} has a place.
+ * Maps a granted case to entities. A company registration ({@code companyName}, {@code creditCode}) yields the company
+ * and its business licence, and each register number issued by a case yields a licence. All carry the case's
+ * {@code address}, which {@link Sites} resolves to a location.
  */
 record Entries(Grant grant) {
 
@@ -37,7 +37,7 @@ record Entries(Grant grant) {
         return all;
     }
 
-    /** Those that it has made and that stand nowhere yet. */
+    /** Finds the entities created from grants that have no location yet. */
     static Stream<Entity> unplaced(State city) {
         return Stream.of(Terms.COMPANY, Terms.LICENCE)
                 .flatMap(type -> city.ofType(type).stream())
@@ -58,7 +58,7 @@ record Entries(Grant grant) {
                 .orElse(company);
     }
 
-    /** The case's number is no part of it: whoever sees the city does not see every case. */
+    /** Creates a licence without the case number, since access to the city does not imply access to every case. */
     private Entity licence(String register, String number) {
         Entity licence = addressed(Entity.of(Terms.LICENCE, encoded(register) + ":" + encoded(number)))
                 .called(number, number)

@@ -21,7 +21,7 @@ import org.chancery.twin.Terms;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Describes in the city what cases have granted, on the node that leads; how far it has come is in the journal too. */
+/** Imports the results of granted cases into the twin. Runs on the leader and stores its progress in the journal. */
 public final class Registrar implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Registrar.class);
@@ -30,7 +30,7 @@ public final class Registrar implements AutoCloseable {
     private static final String REACHED = "reached";
 
     private static final Duration EVERY = Duration.ofSeconds(2);
-    /** A case of another shard, or one that was slow to commit, may show after one that closed later. */
+    /** A case in another shard, or one that was slow to commit, may appear after one that closed later. */
     private static final Duration OVERLAP = Duration.ofMinutes(5);
 
     private static final int PAGE = 200;
@@ -73,7 +73,7 @@ public final class Registrar implements AutoCloseable {
                 if (page.size() < most) {
                     return;
                 }
-                most = page.getLast().at().equals(from) ? most * 2 : PAGE; // all of one millisecond
+                most = page.getLast().at().equals(from) ? most * 2 : PAGE; // the whole page has the same timestamp
                 from = page.getLast().at();
             }
         } catch (RuntimeException notNow) {
@@ -81,7 +81,10 @@ public final class Registrar implements AutoCloseable {
         }
     }
 
-    /** A building may be described after the company in it was registered, as all are when an office gets its city. */
+    /**
+     * Retries unlocated entities when the sites change. A building may be added after its company, as happens when an
+     * office first enables the twin.
+     */
     private void survey() {
         State city = mirror.now();
         List<Entity> standing = Stream.of(Terms.BUILDING, Terms.PARCEL)
@@ -101,7 +104,7 @@ public final class Registrar implements AutoCloseable {
         sites = found;
     }
 
-    /** What the city has already stays as it is: somebody may have placed it since. */
+    /** Stores new entities only. Existing ones are left unchanged, since a user may have set their location. */
     private void describe(List<Grant> grants) {
         State city = mirror.now();
         List<Event> events = grants.stream()
@@ -120,7 +123,7 @@ public final class Registrar implements AutoCloseable {
         }
     }
 
-    /** A round that is under way ends by itself: interrupted in the database, it would close its file for everybody. */
+    /** Lets a running import finish, because an interrupt during database access would close the shared file. */
     @Override
     public void close() throws InterruptedException {
         rounds.shutdown();

@@ -15,13 +15,12 @@ import org.chancery.twin.Terms;
 import org.locationtech.jts.geom.Geometry;
 
 /**
- * Finds the building or parcel that an address means: the one with whose street address, name or id it begins, the longest
- * first, so that a floor or a room may follow. If several buildings fit, or several parcels and no building, none is
- * guessed.
+ * Resolves an address to the building or parcel whose street address, name or id is its longest prefix, so a floor or
+ * room may follow. There is no result if several buildings match, or several parcels and no building.
  */
 final class Sites {
 
-    /** What follows a match must not go on with its number or word: 4 is not 41, 4a or 4-1, and 4号 is not 4号附1号. */
+    /** A match must not end inside a number or word: 4 is not 41, 4a or 4-1, and 4号 is not 4号附1号. */
     private static final Pattern GOES_ON = Pattern.compile("[a-z0-9][-/]?[a-z0-9].*|号[附之].*");
 
     private static final Pattern BLANKS = Pattern.compile("\\s+");
@@ -45,7 +44,7 @@ final class Sites {
         return all.equals(others);
     }
 
-    /** The entity at the site of its address; empty if there is none. */
+    /** Returns the entity located at the site of its address; empty if no site matches. */
     Optional<Entity> place(Entity entity) {
         return address(entity).map(Sites::plain).flatMap(this::find).map(site -> at(site, entity));
     }
@@ -81,7 +80,7 @@ final class Sites {
         return entity.value(Terms.STREET_ADDRESS).map(String::valueOf);
     }
 
-    /** Without what keyboards differ in: full-width digits, capitals, runs of blanks. */
+    /** Normalises full-width characters, case and whitespace. */
     private static String plain(String text) {
         String narrow = Normalizer.normalize(text, Normalizer.Form.NFKC).strip();
         return BLANKS.matcher(narrow).replaceAll(" ").toLowerCase(Locale.ROOT);

@@ -1,2 +1,2 @@
-/** What the office grants appears in the city. */
+/** Imports the companies and licences from granted cases into the twin. */
 package org.chancery.twin.register;

@@ -9,21 +9,25 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
 /**
- * Decides, for one rule about single devices, which get an alert of their own. When many fail together the fault is not
- * in each of them: they are grouped by district. Those that are about to breach count too, so that the first of an outage
- * get no case; and it stays so for a while, so that neither do the last to come back.
+ * Decides, for one per-device rule, which devices get their own alert. When many fail together, the cause is shared, so
+ * they are grouped by district. Devices about to breach count too, and grouping persists for a while, so neither the
+ * first to fail nor the last to recover opens a case.
  */
 final class Crowd {
 
-    /** Stands for the district of devices that are in none. */
+    /** The placeholder for devices without a district. */
     private static final String NO_DISTRICT = Terms.id(Terms.DISTRICT, "none");
 
-    /** Until when each alert that was lately given to a device still counts. */
+    /** The times until which recent individual alerts count towards the limit. */
     private final Deque<Instant> lately = new ArrayDeque<>();
 
     private Instant until = Instant.MIN;
 
-    /** Gives those in breach their subjects. @param troubled not empty */
+    /**
+     * Assigns an alert subject to each device in breach.
+     *
+     * @param troubled must not be empty
+     */
     void place(List<Track> troubled, Instant now) {
         lately.removeIf(now::isAfter);
         List<Track> waiting = troubled.stream().filter(track -> !isAlone(track)).toList();
@@ -50,7 +54,7 @@ final class Crowd {
         }
     }
 
-    /** It is a crowd from now on, for as long as this one's window takes to forget. */
+    /** Keeps grouping active for the lookback period of this tracker's window. */
     void hold(Track track, Instant now) {
         until = now.plus(track.threshold.reach());
     }

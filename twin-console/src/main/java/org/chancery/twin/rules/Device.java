@@ -15,12 +15,12 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
-/** A device under watch: says which of its readings and faults count under which rule. */
+/** A monitored device. Routes its readings and faults to the rules that they count towards. */
 final class Device {
 
     private final Map<Rule, Row> rows = new EnumMap<>(Rule.class);
 
-    /** Each is made when it first has something to count. */
+    /** Created lazily, on first use. */
     private final Map<Rule, Track> tracks = new EnumMap<>(Rule.class);
 
     private final ZoneId zone;
@@ -33,7 +33,7 @@ final class Device {
         this.zone = zone;
     }
 
-    /** It is this from now on. What was seen under rules that watch it still stays. */
+    /** Replaces the entity, keeping the state of the rules that still apply. */
     void describe(Entity described, List<Row> ofItsType) {
         entity = described;
         rows.clear();
@@ -41,17 +41,17 @@ final class Device {
         tracks.values().removeIf(track -> track.row != rows.get(track.row.rule()));
     }
 
-    /** The same, with nothing seen. */
+    /** Returns a copy without any observed data. */
     Device afresh() {
         Device other = new Device(zone);
         other.describe(entity, List.copyOf(rows.values()));
         return other;
     }
 
-    /** @param changed is told of each track that has to be judged again */
+    /** @param changed called for each tracker that must be re-evaluated */
     void see(Reading reading, Instant now, Consumer<Track> changed) {
         if (reading.quality() == Quality.LATE) {
-            return; // no sign of life either, or a gateway that holds all back would blind the rules unnoticed
+            return; // not counted for liveness either, or a gateway that delays everything would silently disable the rules
         }
         hear(reading.at().isBefore(now) && reading.quality().isTimely() ? reading.at() : now, changed);
         if (hasFallen(reading, changed)) {
@@ -63,8 +63,8 @@ final class Device {
             case DRIFTING -> count(Rule.DRIFTING, reading, changed);
             case STUCK -> count(Rule.STUCK, reading, changed);
             case IMPOSSIBLE -> count(Rule.IMPOSSIBLE, reading, changed);
-            case SEALED -> {} // that it was heard is all that a rule may know
-            case CLOCK_SHIFTED -> {} // its fault is counted, whose time is the node's
+            case SEALED -> {} // rules may use only the fact that the device reported
+            case CLOCK_SHIFTED -> {} // counted through its fault, which has the node's time
         }
     }
 
@@ -97,7 +97,7 @@ final class Device {
         }
     }
 
-    /** A count below the last one is rejected as impossible; here it has a rule of its own. */
+    /** Detects a decreasing meter total. It is rejected as impossible, but has its own rule here. */
     private boolean hasFallen(Reading reading, Consumer<Track> changed) {
         if (!rows.containsKey(Rule.METER_BACKWARDS)
                 || !reading.attribute().equals(Terms.ENERGY)
@@ -130,7 +130,10 @@ final class Device {
         });
     }
 
-    /** A lamp that was switched on should burn at any hour, and one that was switched off at none. */
+    /**
+     * Returns the tracker if the rule applies at this time. A lamp switched on should be lit at any hour, and one
+     * switched off at none.
+     */
     private Optional<Track> counting(Rule rule, Instant at) {
         Row row = rows.get(rule);
         if (row == null) {
@@ -150,7 +153,7 @@ final class Device {
         return last == null || reading.at().isAfter(last.at());
     }
 
-    /** Empty unless this rule watches it. */
+    /** Returns the rule's tracker; empty if the rule does not apply to this device. */
     Optional<Track> track(Rule rule) {
         Row row = rows.get(rule);
         return Optional.ofNullable(row == null ? null : tracks.computeIfAbsent(rule, same -> new Track(this, row)));
@@ -172,7 +175,9 @@ final class Device {
         return entity;
     }
 
-    /** Null if it has never reported, and so cannot be missed. */
+    /**
+     * Returns when the device was last seen. Null if it has never reported, in which case it cannot count as silent.
+     */
     Instant heard() {
         return heard;
     }

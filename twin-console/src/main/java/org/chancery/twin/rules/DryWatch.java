@@ -13,12 +13,12 @@ import org.chancery.twin.DryRun;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Event;
 
-/** The {@link Watch}'s judgement without its threads, the journal or the engine. For one thread. */
+/** Evaluates rules like {@link Watch}, but without threads, journal or engine. Not thread-safe. */
 public final class DryWatch {
 
     private final Lookout lookout;
 
-    /** @throws IllegalArgumentException if a table cannot be used */
+    /** @throws IllegalArgumentException if a rule table is invalid */
     public DryWatch(
             Collection<Entity> city,
             BiFunction<String, Map<String, Object>, Dispatch.Answer> decide,
@@ -33,7 +33,7 @@ public final class DryWatch {
         lookout = new Lookout(tables, id -> Optional.ofNullable(byId.get(id)), zone, start);
     }
 
-    /** @return the alerts that would stand after these events */
+    /** @return the alerts that would be active after these events */
     public List<DryRun.Alert> step(Instant now, List<? extends Event> events) {
         events.forEach(event -> lookout.see(event, now));
         lookout.sweep(now);

@@ -4,22 +4,26 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What should be an alert.
+ * A detected breach that should have an alert.
  *
- * @param members in the order in which they came into breach; the row and the figures are the first one's
- * @param crowd whether it stands for devices that were too many for an alert each; it then opens no case by itself
- * @param reach how far back readings bear on it
+ * @param members the devices, in order of breach; the configuration and values are the first one's
+ * @param crowd whether it groups too many devices for individual alerts; if so, no case is opened automatically
+ * @param reach how far back readings are relevant
  */
 record Finding(Key key, Row row, List<String> members, double value, double threshold, boolean crowd, Duration reach) {
 
-    /** One alert stands for each at most. @param rule its code */
+    /**
+     * Identifies a breach; at most one alert is active per key.
+     *
+     * @param rule the rule code
+     */
     record Key(String rule, String subject) {}
 
     boolean opensCase() {
         return row.opensCase() && !crowd;
     }
 
-    /** An inspection is of a device. */
+    /** Returns the subject of the case. For a group, this is the first device, since an inspection needs one. */
     String caseSubject() {
         return crowd ? members.getFirst() : key.subject();
     }

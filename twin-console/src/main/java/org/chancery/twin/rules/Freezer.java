@@ -16,7 +16,7 @@ import org.chancery.twin.Mirror;
 import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
-/** Gathers the {@link Evidence} of a finding, within bounds: it is one event of the journal. */
+/** Collects the {@link Evidence} for a breach. Its size is limited, because it is stored as one journal event. */
 record Freezer(Mirror mirror, Graph graph) {
 
     private static final int MOST_DEVICES = 8;
@@ -64,7 +64,7 @@ record Freezer(Mirror mirror, Graph graph) {
                 .toList();
     }
 
-    /** @param attribute empty for all that they report */
+    /** @param attribute empty for all reported attributes */
     private List<Series> series(List<Entity> devices, String attribute, Instant from, Instant until, int room) {
         List<Series> all = new ArrayList<>();
         for (Entity device : devices.stream().filter(it -> !it.isPersonal()).toList()) {

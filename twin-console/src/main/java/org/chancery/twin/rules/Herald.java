@@ -23,20 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the engine's alerts agree with what is found. It keeps no account of what it has done but looks at what stands,
- * so whatever a crash or a refusal left half done, the next pass completes, on whichever node. One thread calls it; what
- * it has to do for each alert is done on a thread of its own, so that none waits for another's commit.
+ * Reconciles the engine's alerts with the detected breaches. It compares current state instead of tracking its own
+ * actions, so the next pass, on any node, completes whatever a crash or rejection interrupted. Called from one thread.
+ * Each alert's action runs on its own thread, so none waits for another's commit.
  */
 final class Herald {
 
     private static final Logger LOG = LoggerFactory.getLogger(Herald.class);
 
-    /** In real time: what failed rests so long, and so does a crowd's alert after it has grown. */
+    /** The real-time delay after a failure, and after a grouped alert has grown. */
     private static final Duration REST = Duration.ofSeconds(3);
 
     private static final int AT_ONCE = 6;
 
-    /** Of these, inspections take fewer: traffic and air never wait for them. */
+    /** Slots that inspections may not use, so that traffic and air alerts never wait for them. */
     private static final int KEPT_FOR_ORDERS = 2;
 
     private final Alerts alerts;
@@ -49,12 +49,12 @@ final class Herald {
     private final Set<Key> underWay = ConcurrentHashMap.newKeySet();
     private final Map<Key, Long> resting = new ConcurrentHashMap<>();
 
-    /** What the engine has not taken yet: trying again keeps no second evidence. */
+    /** Alerts that the engine has not accepted yet, kept so that a retry does not store the evidence twice. */
     private final Map<Key, Frozen> frozen = new ConcurrentHashMap<>();
 
     private record Frozen(Finding finding, String evidence) {}
 
-    /** @param again asks for another pass */
+    /** @param again requests another pass */
     Herald(Alerts alerts, Journal journal, Freezer freezer, InstantSource clock, Executor threads, Runnable again) {
         this.alerts = alerts;
         this.journal = journal;
@@ -64,10 +64,10 @@ final class Herald {
         this.again = again;
     }
 
-    /** @return of those that have recovered, the ones for which no alert stands any more */
+    /** @return the recovered breaches that no longer have an active alert */
     Set<Key> pass(Lookout.Sight sight) {
         resting.values().removeIf(since -> System.nanoTime() - since > REST.toNanos());
-        Set<Key> busy = new HashSet<>(underWay); // before the question, whose answer may not show their work
+        Set<Key> busy = new HashSet<>(underWay); // copied before the query, whose result may not include their changes
         frozen.keySet().removeIf(key -> !sight.findings().containsKey(key) && !busy.contains(key));
         busy.addAll(resting.keySet());
         Map<Key, Alert> standing = new HashMap<>();
@@ -91,7 +91,7 @@ final class Herald {
         return ended;
     }
 
-    /** @param alert null if none stands */
+    /** @param alert null if no alert is active */
     private Optional<Runnable> owed(Finding finding, Alert alert) {
         if (alert == null) {
             return Optional.of(() -> openCase(finding, alerts.alert(TWIN, raise(finding))));
@@ -107,7 +107,7 @@ final class Herald {
         return wantsCase(finding, alert) ? Optional.of(() -> openCase(finding, alert)) : Optional.empty();
     }
 
-    /** The evidence is committed first: no alert names one that a node could lack. */
+    /** Commits the evidence first, so that no alert references evidence that a node could lack. */
     private String raise(Finding finding) {
         if (!frozen.containsKey(finding.key())) {
             Event.Kept evidence = freezer.freeze(finding, clock.instant()).kept();
@@ -141,7 +141,10 @@ final class Herald {
         }
     }
 
-    /** A jam may outlast its case. An inspection goes on until all is well, or ends since nothing is to be done. */
+    /**
+     * Returns whether to open a case. A jam may outlast its case and need another; an inspection ends only when it is
+     * resolved or needs no action.
+     */
     private boolean wantsCase(Finding finding, Alert alert) {
         boolean again = finding.row().rule().service() != Service.IOT
                 && alert.nextCase()

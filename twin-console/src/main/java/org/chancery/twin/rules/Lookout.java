@@ -23,7 +23,10 @@ import org.chancery.twin.Event;
 import org.chancery.twin.Fault;
 import org.chancery.twin.Reading;
 
-/** Finds breaches in events, under one state of the tables. No clock, no engine, no waiting. For one thread. */
+/**
+ * Detects breaches in events, using one version of the rule tables. Needs no clock or engine, and never blocks. Not
+ * thread-safe.
+ */
 final class Lookout {
 
     private final Tables tables;
@@ -37,7 +40,7 @@ final class Lookout {
     private final Set<Track> changed = new LinkedHashSet<>();
     private final Set<Track> troubled = new LinkedHashSet<>();
 
-    /** Alerts that a member has left by readings that show its recovery. */
+    /** Alerts that a member has left because its readings recovered. */
     private final Set<Finding.Key> recovered = new HashSet<>();
 
     private Map<Finding.Key, Finding> findings = Map.of();
@@ -45,12 +48,12 @@ final class Lookout {
     private Instant latest = Instant.MIN;
 
     /**
-     * @param judged the services whose tables are known; alerts of others are to be left as they are
-     * @param recovered those that ended by readings; any other that is not found has ended for want of them
+     * @param judged the services with a loaded table; alerts of other services must be left unchanged
+     * @param recovered breaches that ended because readings recovered; any other absent breach ended for lack of data
      */
     record Sight(Set<Service> judged, Map<Finding.Key, Finding> findings, Set<Finding.Key> recovered) {
 
-        /** Whether the same devices are in the same alerts. */
+        /** Returns whether both snapshots have the same devices in the same alerts. */
         boolean isLike(Sight other) {
             return findings == other.findings || members().equals(other.members());
         }
@@ -67,7 +70,7 @@ final class Lookout {
         this.since = since;
     }
 
-    /** An alert stands: its members are in breach until readings say otherwise. */
+    /** Resumes an active alert: its members stay in breach until readings show otherwise. */
     void resume(Alerts.Alert alert) {
         Rule.of(alert.rule())
                 .ifPresent(rule -> alert.members()
@@ -101,7 +104,7 @@ final class Lookout {
         }
     }
 
-    /** What only the passing of time tells: who is silent, and what has left its window. */
+    /** Evaluates time-based changes: silent devices, and readings that have left their window. */
     void sweep(Instant now) {
         for (Device device : devices.values()) {
             for (Track track : device.tracks()) {
@@ -113,7 +116,7 @@ final class Lookout {
         stale = true;
     }
 
-    /** Judges what was seen since the last call. */
+    /** Evaluates the events since the last call and returns the current breaches. */
     Sight sight(Instant now) {
         changed.forEach(track -> judge(track, now));
         changed.clear();
@@ -124,7 +127,7 @@ final class Lookout {
         return new Sight(tables.good().keySet(), findings, Set.copyOf(recovered));
     }
 
-    /** These alerts have ended, and it is no longer asked how. */
+    /** Drops the recovery status of alerts that have been cleared. */
     void forget(Set<Finding.Key> ended) {
         recovered.removeAll(ended);
     }
@@ -184,7 +187,7 @@ final class Lookout {
         return crowds.computeIfAbsent(rule, first -> new Crowd());
     }
 
-    /** Empty if there is no such entity. */
+    /** Returns the monitored device; empty if there is no such entity. */
     Optional<Device> device(String id) {
         return Optional.ofNullable(devices.computeIfAbsent(
                 id,

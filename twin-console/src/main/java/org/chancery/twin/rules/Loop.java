@@ -8,12 +8,12 @@ import org.chancery.engine.EngineException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does a step when it is woken, and unasked every so often in real time, until its threads are shut down. */
+/** Runs a step when woken, and periodically in real time, until the executor shuts down. */
 final class Loop {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loop.class);
 
-    /** Between two steps, so that a stream of news is taken in handfuls. */
+    /** The pause between steps, so that a stream of wake-ups is handled in batches. */
     private static final Duration REST = Duration.ofMillis(10);
 
     private final Semaphore news = new Semaphore(0);
@@ -46,7 +46,7 @@ final class Loop {
             return true;
         } catch (EngineException.NotCurrent | EngineException.NoQuorum notNow) {
             LOG.debug("Alert evaluation is waiting for the engine", notNow);
-        } catch (RuntimeException e) { // or the city would go unwatched
+        } catch (RuntimeException e) { // keep the loop alive, or monitoring would stop
             if (!threads.isShutdown()) {
                 LOG.error("An alert evaluation step failed; retrying", e);
             }

@@ -15,21 +15,21 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
 /**
- * Refills a new {@link Lookout}'s windows. An hour of every device would be millions of readings; so a device that is in
- * no alert, leads to no order and looks well begins with what it reported last.
+ * Backfills the windows of a new {@link Lookout}. An hour of data for every device would be millions of readings. A
+ * healthy device that is in no alert and cannot trigger commands therefore starts with only its latest readings.
  */
 record Past(Mirror mirror) {
 
     private static final int MOST_OF_AN_ATTRIBUTE = 2_000;
 
-    /** Beyond so many readings only the devices that lead to orders still get their past. */
+    /** Beyond this many readings, history is loaded only for devices that can trigger commands. */
     private static final int MOST = 200_000;
 
-    /** A lamp's switch comes before the power that it explains. */
+    /** A lamp's switch reading sorts before the power reading that it explains. */
     private static final Comparator<Reading> IN_ORDER = Comparator.comparing(Reading::at)
             .thenComparing(reading -> !reading.attribute().equals(Terms.SWITCH));
 
-    /** @return what it was shown */
+    /** @return the events that were replayed */
     List<Event> refill(Lookout lookout, Instant now) {
         List<Event> shown = new ArrayList<>();
         for (Entity entity : mirror.now().entities()) {
@@ -48,7 +48,7 @@ record Past(Mirror mirror) {
         return shown;
     }
 
-    /** As followers of the journal get it: what a lookout remembers, no erasure reaches. */
+    /** Removes the value, as for journal listeners, because erasure cannot reach the detector's memory. */
     private static Reading heard(Reading it) {
         return new Reading(it.device(), it.attribute(), it.at(), "", it.sequence(), Quality.SEALED);
     }
@@ -75,7 +75,7 @@ record Past(Mirror mirror) {
         return readings;
     }
 
-    /** Asked of a copy, so that the device itself sees each reading once. */
+    /** Checks the latest readings on a copy, so that the device itself receives each reading only once. */
     private static boolean looksUnwell(Device device, Collection<Reading> last) {
         if (device.tracks().stream().anyMatch(Track::isTroubled)
                 || last.stream().anyMatch(reading -> reading.quality() != Quality.TRUSTED)) {
@@ -89,7 +89,7 @@ record Past(Mirror mirror) {
         return counted.stream().anyMatch(Track::isTroubled);
     }
 
-    /** A device's clock may be a little ahead. */
+    /** Returns the end of the query range, allowing for device clocks that are ahead. */
     private static Instant end(Instant now) {
         return now.plus(Duration.ofHours(1));
     }

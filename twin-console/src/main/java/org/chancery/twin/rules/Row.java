@@ -6,11 +6,11 @@ import org.chancery.rules.Threshold;
 import org.chancery.twin.Evidence;
 
 /**
- * What a table says of one rule for one type of device.
+ * The settings of one rule for one device type, from a decision table row.
  *
- * @param attribute empty for a rule that is about the device itself
- * @param mostAtOnce devices that get an alert each; more are grouped by district
- * @param fromHour inclusive, in the office's zone; the hours may wrap round midnight
+ * @param attribute empty for a rule about the device itself
+ * @param mostAtOnce the number of devices that get individual alerts; beyond it, they are grouped by district
+ * @param fromHour inclusive, in the office's time zone; the range may wrap around midnight
  */
 record Row(
         Rule rule,
@@ -23,10 +23,10 @@ record Row(
         int untilHour,
         Evidence.Table source) {
 
-    /** No table can have an outage open more cases than this at once. */
+    /** The upper limit on the cases that one outage can open at once, whatever the table says. */
     private static final int MOST_AT_ONCE = 100;
 
-    /** @throws IllegalArgumentException with what is wrong */
+    /** @throws IllegalArgumentException if the row is invalid */
     static Row of(Service service, Evidence.Table source) {
         Map<String, Object> cells = source.outputs();
         Rule rule = Rule.of(cell(cells, "rule", String.class))

@@ -8,7 +8,7 @@ import org.chancery.rules.Threshold.Measure;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** What is watched. Only traffic and air lead to orders, and they count trusted readings alone. */
+/** The alert rules. Only traffic and air rules lead to device commands, and they use only trusted readings. */
 enum Rule {
     CONGESTION(Service.CTT, Terms.OCCUPANCY, Terms.QUEUE, Terms.SPEED, Terms.TRAVEL_TIME),
     POLLUTION(Service.CTE, Terms.AQI, Terms.PM25),
@@ -35,7 +35,7 @@ enum Rule {
         return Arrays.stream(values()).filter(rule -> rule.code().equals(code)).findFirst();
     }
 
-    /** As tables, alerts and texts name it. */
+    /** Returns the code used in tables, alerts and message bundles. */
     String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
@@ -44,7 +44,7 @@ enum Rule {
         return service;
     }
 
-    /** Of which a table may choose one; none if it is about the device itself. */
+    /** Returns the attributes that a table may choose from; empty for a rule about the device itself. */
     List<String> attributes() {
         return attributes;
     }
@@ -56,7 +56,10 @@ enum Rule {
         };
     }
 
-    /** That a household's meter is stuck or runs backwards tells of the household; how its messages travel does not. */
+    /**
+     * Returns whether the rule applies. Personal devices get only message delivery rules, since a stuck or reversing
+     * meter reveals household data.
+     */
     boolean watches(Entity device) {
         return switch (this) {
             case REPLAYED, CLOCK_SHIFTED -> true;
@@ -71,7 +74,7 @@ enum Rule {
         };
     }
 
-    /** What its alert is about, for a device that it {@linkplain #watches watches}. */
+    /** Returns the alert subject for a device that this rule {@linkplain #watches applies to}. */
     String subject(Entity device) {
         return switch (service) {
             case CTT -> device.links(Terms.ON_CORRIDOR).getFirst();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.chancery.twin.Terms;
 
-/** The services whose cases alerts open. Each has a table of its rules. */
+/** The services for which alerts open cases. Each has a decision table with its rules. */
 enum Service {
     CTT(Terms.DETECTOR),
     CTE(Terms.AIR_STATION),
@@ -33,7 +33,7 @@ enum Service {
         return key() + "-watch";
     }
 
-    /** For which its table is asked. */
+    /** Returns the device types for which the table is evaluated. */
     List<String> types() {
         return types;
     }

@@ -13,7 +13,7 @@ import org.chancery.engine.EngineException;
 import org.chancery.twin.Evidence;
 
 /**
- * The services' tables as they were last read well, and what is wrong with those that are in force. Immutable.
+ * The last valid version of each service's rule table, and the errors in the active versions. Immutable.
  *
  * @param troubles by decision, in English
  */
@@ -21,14 +21,14 @@ record Tables(Map<Service, Table> good, Map<String, String> troubles) {
 
     static final Tables NONE = new Tables(Map.of(), Map.of());
 
-    /** @param rows by type of device */
+    /** @param rows by device type */
     record Table(int version, Map<String, List<Row>> rows) {}
 
     /**
-     * Asks each table once, and reads those whose version is new. Of one that the engine cannot tell of at present, all
-     * stays as it was.
+     * Checks each table's version and loads the new ones. If the engine is unavailable, a table's state stays
+     * unchanged.
      *
-     * @param deployed whether they all should be by now
+     * @param deployed whether all tables should be deployed by now
      */
     Tables again(BiFunction<String, Map<String, Object>, Answer> decide, boolean deployed) {
         Map<Service, Table> read = new EnumMap<>(Service.class);
@@ -51,7 +51,7 @@ record Tables(Map<Service, Table> good, Map<String, String> troubles) {
         return new Tables(read, wrong);
     }
 
-    /** Of two rows for one rule the first holds. */
+    /** Returns the rule settings for a device type. If a rule has several rows, the first wins. */
     List<Row> rows(String type) {
         Map<Rule, Row> first = new EnumMap<>(Rule.class);
         good.values()
@@ -60,7 +60,7 @@ record Tables(Map<Service, Table> good, Map<String, String> troubles) {
         return List.copyOf(first.values());
     }
 
-    /** Empty if yet another version came into force meanwhile. */
+    /** Loads a table; empty if another version became active in the meantime. */
     private static Optional<Table> read(
             BiFunction<String, Map<String, Object>, Answer> decide, Service service, int version) {
         Map<String, List<Row>> rows = new HashMap<>();

@@ -6,19 +6,19 @@ import org.chancery.rules.Threshold;
 import org.chancery.rules.Window;
 import org.chancery.rules.Window.Standing;
 
-/** One device under one rule. */
+/** The evaluation state of one rule for one device. */
 final class Track {
 
-    /** A device may miss this many reports before its data are missing, whatever the table says. */
+    /** A device may miss this many reports before its data counts as missing, whatever the table says. */
     private static final int PERIODS = 3;
 
     final Device device;
     final Row row;
 
-    /** The row's, with a silence that fits the device. */
+    /** The configured threshold, with the silence adjusted to the device's reporting period. */
     final Threshold threshold;
 
-    /** Of the alert in which it is; null while it is in none. */
+    /** The subject of the alert that includes this device; null if there is none. */
     String subject;
 
     private final Window window;
@@ -52,7 +52,7 @@ final class Track {
         window.add(at, amount);
     }
 
-    /** A report counts once, however many of its values are at fault. */
+    /** Counts a report once, however many of its values are faulty. */
     void count(Instant at) {
         if (!at.equals(counted)) {
             counted = at;
@@ -60,7 +60,7 @@ final class Track {
         }
     }
 
-    /** @param since when the watch began; nobody can tell what was sent before */
+    /** @param since when monitoring started; earlier silence cannot be verified */
     void judge(Instant now, Instant since) {
         if (row.rule() != Rule.SILENT) {
             standing = window.judge(now);
@@ -87,7 +87,7 @@ final class Track {
         return value;
     }
 
-    /** What {@link #value} is held against. */
+    /** Returns the limit that {@link #value} is compared with. */
     double limit() {
         return row.rule() == Rule.SILENT ? threshold.silence().toSeconds() : threshold.raise();
     }

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the city while this node leads the journal. Three threads wait for nothing but their own work: one follows the
- * tables, one the readings, one sees to the alerts. The watch keeps nothing that it could lose: on taking the lead, under a
- * new table, and when it has fallen behind, it begins anew from the alerts that stand and from the mirror.
+ * Evaluates alert rules while this node leads the journal. Three independent threads reload the tables, process
+ * readings and reconcile alerts. No state needs to be durable: on becoming leader, after a table change, or after
+ * falling behind, evaluation restarts from the active alerts and the read model.
  */
 public final class Watch implements AutoCloseable {
 
@@ -40,13 +40,13 @@ public final class Watch implements AutoCloseable {
     private static final Duration CATCH_UP = Duration.ofSeconds(5);
     private static final Duration COMPLAIN = Duration.ofMinutes(5);
 
-    /** A node of a cluster may be up before its leader has deployed the city's services. */
+    /** A cluster node may start before its leader has deployed the city's services. */
     private static final Duration DEPLOYING = Duration.ofMinutes(2);
 
-    /** Events that may wait for the lookout; the journal never does. */
+    /** The limit on events queued for the detector. The journal is never blocked. */
     private static final int MOST_WAITING = 500_000;
 
-    /** @param at by the clock when they came, so that a lookout that lags finds nobody silent for it */
+    /** @param at the arrival time, so that a lagging detector does not report devices as silent */
     private record News(List<Event> events, Instant at) {}
 
     private final TwinConfig config;
@@ -70,19 +70,19 @@ public final class Watch implements AutoCloseable {
     private volatile Tables tables = Tables.NONE;
     private volatile Lookout.Sight sight;
 
-    /** Whether the lookout is told of every event. */
+    /** True while the detector receives every event. */
     private volatile boolean listening;
 
-    // Of the thread that follows the tables
+    // Confined to the table thread
     private long complained;
 
-    // Of the thread that follows the readings
+    // Confined to the detection thread
     private Lookout lookout;
     private Tables lookedBy = Tables.NONE;
     private Set<Event> refilled = Set.of();
     private long swept;
 
-    /** @param mirror with what personal devices report: their silence is watched too */
+    /** @param mirror the unfiltered read model, since personal devices are also checked for silence */
     public Watch(TwinConfig config, Engine engine, Journal journal, Mirror mirror, Graph graph) {
         this.config = config;
         this.engine = engine;
@@ -98,12 +98,14 @@ public final class Watch implements AutoCloseable {
         telling.start(threads, TABLES, this::tell);
     }
 
-    /** By decision, what is wrong with the version in force, in English. The last good one holds, if there was one. */
+    /**
+     * Returns the errors in the active tables, by decision, in English. The last valid version, if any, stays in use.
+     */
     public Map<String, String> troubles() {
         return tables.troubles();
     }
 
-    /** On every node, so that one that takes the lead has a good table, whatever is in force by then. */
+    /** Runs on every node, so that a new leader has a valid table even if the active version is broken. */
     private void readTables() {
         Tables before = tables;
         tables = before.again(room.dispatch()::decide, config.clock().instant().isAfter(deployedBy));
@@ -165,10 +167,10 @@ public final class Watch implements AutoCloseable {
         }
     }
 
-    /** It listens before it reads the mirror, so that no event falls between the two; none counts twice. */
+    /** Restarts detection. Listening starts before the backfill so that no event is missed; duplicates are skipped. */
     private void begin(Tables by) {
         stop();
-        if (!engine.catchUp(CATCH_UP)) { // an alert that it did not resume, it would take for ended
+        if (!engine.catchUp(CATCH_UP)) { // an alert that was not resumed would be treated as ended
             throw new EngineException.NotCurrent(null);
         }
         listening = true;
@@ -187,7 +189,7 @@ public final class Watch implements AutoCloseable {
         sight = null;
         lookout = null;
         while (take() != null) {
-            // the mirror has it
+            // discard: the read model has these events
         }
     }
 

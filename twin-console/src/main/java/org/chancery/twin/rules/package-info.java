@@ -1,6 +1,6 @@
 /**
- * The watch over the city (ADR 0052): what a rule looks at is code, from when on that is a breach is a decision table.
- * The {@link org.chancery.twin.rules.Lookout} finds, and the {@link org.chancery.twin.rules.Herald} makes the engine's
- * alerts agree with what was found.
+ * Alerting for the city (ADR 0052). Code defines what a rule measures, and a decision table defines its thresholds.
+ * {@link org.chancery.twin.rules.Lookout} detects breaches, and {@link org.chancery.twin.rules.Herald} updates the
+ * engine's alerts to match.
  */
 package org.chancery.twin.rules;

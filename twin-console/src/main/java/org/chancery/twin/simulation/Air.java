@@ -11,12 +11,12 @@ import java.util.OptionalInt;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** Fine dust: the weather's, more in the morning and the evening, and less where the posts keep a regime. */
+/** Simulates PM2.5: driven by the weather, higher in the morning and evening, and lower where posts apply a regime. */
 final class Air {
 
     static final List<String> REGIMES = List.of("normal", "blue", "yellow", "orange", "red");
 
-    /** HJ 633-2012, table 1: micrograms of PM2.5 in a cubic metre, and the index that each stands for. */
+    /** HJ 633-2012, table 1: PM2.5 breakpoints in micrograms per cubic metre, and the corresponding index values. */
     private static final double[] DUST = {0, 35, 75, 115, 150, 250, 350, 500};
 
     private static final double[] INDEX = {0, 50, 100, 150, 200, 300, 400, 500};
@@ -26,7 +26,7 @@ final class Air {
     private static final double EPISODE_HOURS = 4 * 24;
     private static final double EPISODES_APART_HOURS = 14 * 24;
 
-    /** The share of the dust that one post takes off with each tier: all seven at red, 28 %. */
+    /** The fraction of PM2.5 that one post removes per tier. All seven posts at red remove 28 %. */
     private static final double CUT = 0.01;
 
     private static final double SETTLING_SECONDS = 3600;
@@ -55,7 +55,7 @@ final class Air {
         return Map.of(Terms.REGIME, regimes.get(id));
     }
 
-    /** What was in force before the first step has had its effect already. */
+    /** Advances the model. Regimes that were active before the first step have their full effect immediately. */
     void step(ZonedDateTime now) {
         double seconds = last == null
                 ? Double.MAX_VALUE
@@ -81,7 +81,10 @@ final class Air {
         return Map.of(Terms.PM25, Digits.round(dust, 1), Terms.AQI, Math.ceil(along(dust, DUST, INDEX)));
     }
 
-    /** Still air gathers dust quickly at first, most on its third day, and a front clears it in hours. */
+    /**
+     * Models smog episodes: PM2.5 rises quickly in still air, peaks on the third day, and a front clears it within
+     * hours.
+     */
     private double weather(ZonedDateTime now) {
         double hours = Duration.between(founded, now).toSeconds() / 3600.0 - FIRST_EPISODE_HOURS;
         double into = hours < 0 ? 0 : hours % EPISODES_APART_HOURS;
@@ -93,7 +96,7 @@ final class Air {
         return (CLEAN * (1 + 0.4 * Digits.drift(seed, now.toEpochSecond(), 9 * 3600)) + episode) * commuters;
     }
 
-    /** On the line through these points; beyond the last, as there. */
+    /** Interpolates linearly between the points; constant beyond the last one. */
     private static double along(double x, double[] xs, double[] ys) {
         for (int i = 1; i < xs.length; i++) {
             if (x <= xs[i]) {

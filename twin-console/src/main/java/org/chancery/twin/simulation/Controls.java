@@ -9,10 +9,10 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.simulation.Traci.Command;
 import org.chancery.twin.simulation.Traci.Domain;
 
-/** What can be ordered of traffic, how SUMO is told, and how it is asked what it does in fact. */
+/** The controllable traffic devices, with the commands that set and read their state in SUMO. */
 final class Controls {
 
-    /** @param from the first plan that switches it to {@code acting}; null if none does */
+    /** @param from the first plan that activates the control; null if none does */
     private record Control(String attribute, String name, String resting, String acting, Plan from) {}
 
     private static final List<String> KERB_LANES = Road.ALL.stream()
@@ -57,7 +57,7 @@ final class Controls {
         return control.attribute.equals(attribute) && (value.equals(control.resting) || value.equals(control.acting));
     }
 
-    /** By device, what the corridor's are set to under a plan. */
+    /** Returns the settings of the corridor's devices under a plan, by device. */
     static Map<String, String> of(Plan plan) {
         Map<String, String> settings = new LinkedHashMap<>();
         ALL.forEach((device, control) -> {
@@ -68,7 +68,10 @@ final class Controls {
         return settings;
     }
 
-    /** Priority opens the corridor's kerb lanes to buses; otherwise they are kept free for emergencies. */
+    /**
+     * Returns the commands for a setting. Priority opens the corridor's kerb lanes to buses; otherwise they are
+     * emergency lanes.
+     */
     static List<Command> set(String device, String value) {
         Control control = ALL.get(device);
         return switch (control.attribute) {
@@ -83,7 +86,7 @@ final class Controls {
         };
     }
 
-    /** By device, what SUMO says that it does. */
+    /** Reads the actual settings from SUMO, by device. */
     static Map<String, String> read(Sumo.Session sumo, List<String> devices) {
         List<Command> questions = new ArrayList<>();
         for (String device : devices) {

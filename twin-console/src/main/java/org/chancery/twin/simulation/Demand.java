@@ -6,17 +6,17 @@ import java.util.SplittableRandom;
 import org.chancery.twin.SimulatedCity.Way;
 
 /**
- * Who sets out when. It is a function of the second alone, so that whatever is done to the town, the same people travel.
+ * Generates departures as a pure function of time, so the same trips occur under every intervention.
  *
- * @param draw decides the single departures
- * @param rush vehicles per hour that come to each end of the corridor in the rush hour
+ * @param draw the seed for individual departures
+ * @param rush the vehicles per hour arriving at each end of the corridor in the rush hour
  */
 record Demand(long draw, double rush) {
 
-    /** Seconds that the town has lived before anybody sees it, so that its streets are not empty. */
+    /** The time simulated before the first report, so that the streets are not empty. */
     static final int WARM_UP = 300;
 
-    /** Seconds: a rush hour begins when the warm-up ends, and again in each round. */
+    /** The length of a rush hour. One starts after the warm-up, and again in every cycle. */
     static final int RUSH = 35 * 60;
 
     static final int ROUND = 60 * 60;
@@ -29,16 +29,19 @@ record Demand(long draw, double rush) {
     private static final double TURNING = 0.2;
     private static final double HEEDING_SIGNS = 0.12;
 
-    /** @param heedsSigns whether its driver takes a detour when told to */
+    /** @param heedsSigns whether the driver takes a signposted detour */
     record Departure(String vehicle, Route route, Way way, int second, boolean heedsSigns) {}
 
-    /** The normal programme lets about 1,780 vehicles an hour through; an easy rush hour stays a little below that. */
+    /**
+     * Creates the demand. The normal programme carries about 1,780 vehicles an hour; an uncongested rush hour stays
+     * below that.
+     */
     static Demand of(long seed, boolean congested) {
         SplittableRandom random = new SplittableRandom(seed);
         return new Demand(random.nextLong(), (congested ? 2250 : 1400) * random.nextDouble(0.96, 1.04));
     }
 
-    /** As much traffic, but other people: a forecast knows how busy the hour is, and not who will come. */
+    /** Returns the same volume with different trips, since a forecast knows only the demand level. */
     Demand expected() {
         return new Demand(~draw, rush);
     }
@@ -73,14 +76,14 @@ record Demand(long draw, double rush) {
         return "bus." + second + "." + gate.name();
     }
 
-    /** Which bus of the fleet makes a trip: they leave in pairs, and each goes back from the end at which it arrived. */
+    /** Returns the bus that makes a trip. Buses leave in pairs, and each returns from the end where it arrived. */
     static int fleetIndex(Departure bus) {
         int turn = bus.second / HEADWAY;
         int end = bus.route.roads().getFirst().from().column() / Junction.LAST;
         return turn % PAIRS * 2 + (turn / PAIRS + end) % 2;
     }
 
-    /** Where a bus that is not under way waits for its next trip. */
+    /** Returns the junction where an idle bus waits for its next trip. */
     static Junction terminus(int fleetIndex, int second) {
         int made = Math.floorDiv(second - 1 - fleetIndex / 2 * HEADWAY, PAIRS * HEADWAY) + 1;
         return new Junction((fleetIndex + made) % 2 * Junction.LAST, Junction.MIDDLE);

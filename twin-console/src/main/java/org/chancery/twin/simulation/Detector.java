@@ -15,15 +15,15 @@ import org.chancery.twin.simulation.Traci.Command;
 import org.chancery.twin.simulation.Traci.Domain;
 
 /**
- * Watches the whole length of a road, as a camera or a radar does. It tells of the last cycle of the signals, or red and
- * green would be most of what it says.
+ * A detector that covers a whole road, like a camera or radar. It averages over the last signal cycle, or the signal
+ * phase would dominate its values.
  */
 final class Detector {
 
-    /** Seconds between two looks. */
+    /** The interval between samples. */
     static final int LOOK = 4;
 
-    /** @param speeds and {@code seconds} are sums, over the vehicles that are there and over those that left */
+    /** @param speeds summed over the vehicles present; {@code seconds} is summed over those that exited */
     private record Look(double occupancy, double vehicles, double speeds, double halting, int left, double seconds) {}
 
     private final Road road;
@@ -37,7 +37,7 @@ final class Detector {
         this.suffix = suffix;
     }
 
-    /** By device. */
+    /** Creates all detectors, by device id. */
     static Map<String, Detector> all() {
         Map<String, Detector> all = new LinkedHashMap<>();
         for (Road road : Road.ALL) {
@@ -59,7 +59,7 @@ final class Detector {
         }
     }
 
-    /** Takes the answers to what it {@linkplain #ask asked}. */
+    /** Records a sample from the results of its {@linkplain #ask queries}. */
     void look(Traci.Values answers, Run run) {
         Set<String> there = new HashSet<>();
         double occupancy = 0;
@@ -69,7 +69,7 @@ final class Detector {
         for (int lane = 0; lane < lanes; lane++) {
             List<String> vehicles = answers.texts();
             there.addAll(vehicles);
-            occupancy += answers.number() * (suffix.isEmpty() ? 100 : 1) / lanes; // a lane gives a share
+            occupancy += answers.number() * (suffix.isEmpty() ? 100 : 1) / lanes; // a lane reports a fraction, not a percentage
             speeds += answers.number() * 3.6 * vehicles.size();
             halting += answers.number();
         }
@@ -91,7 +91,9 @@ final class Detector {
         }
     }
 
-    /** Trips are timed once on each road, by its own detector, and only if somebody has made one. */
+    /**
+     * Returns the current values. Only a road's main detector reports travel time, and only if a vehicle has exited.
+     */
     Map<String, Object> reading() {
         Map<String, Object> values = new LinkedHashMap<>();
         double vehicles = sum(Look::vehicles);

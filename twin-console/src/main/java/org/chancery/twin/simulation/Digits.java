@@ -2,7 +2,7 @@ package org.chancery.twin.simulation;
 
 import java.util.SplittableRandom;
 
-/** Instruments show a few digits, and are a little off. */
+/** Rounding and deterministic noise for simulated sensors. */
 final class Digits {
 
     private Digits() {}
@@ -12,12 +12,12 @@ final class Digits {
         return Math.round(value * scale) / scale;
     }
 
-    /** From -1 to 1; the same for the same source and moment. */
+    /** Returns a value from -1 to 1, determined by the source and time. */
     static double noise(long source, long moment) {
         return new SplittableRandom(source * 0x9E3779B97F4A7C13L + moment).nextDouble(-1, 1);
     }
 
-    /** Noise that glides from one value to the next in so many seconds. */
+    /** Returns noise that moves smoothly from one value to the next over the given number of seconds. */
     static double drift(long source, long second, long seconds) {
         long knot = Math.floorDiv(second, seconds);
         double share = (1 - Math.cos(Math.PI * Math.floorMod(second, seconds) / seconds)) / 2;

@@ -9,7 +9,7 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 import org.locationtech.jts.geom.Geometry;
 
-/** The centre, and four districts that lie around it like the sails of a mill. */
+/** The centre, and four districts arranged around it in a pinwheel. */
 enum District {
     CENTRE(new Name("云台区", "Cloud Terrace"), 2, 2, 4, 4, 1.0, "cccccccdddpk", 1.0),
     NORTH(new Name("书院区", "Academy Hill"), 0, 4, 4, 6, 0.5, "ddddddppkkkc", 0.9),
@@ -19,13 +19,13 @@ enum District {
 
     final Name called;
 
-    /** How high it builds, from 0 to 1. */
+    /** The relative building height, from 0 to 1. */
     final double rise;
 
-    /** The lots from which the use of a parcel is drawn, as {@link Use#letter}s. */
+    /** The pool from which parcel uses are drawn, as {@link Use#letter}s. */
     final String uses;
 
-    /** Its dust beside the town's. */
+    /** The PM2.5 level relative to the city as a whole. */
     final double dust;
 
     private final Junction southWest;
@@ -52,7 +52,7 @@ enum District {
         return called.of(Terms.DISTRICT, key()).at(Outlines.ALL.get(ordinal()));
     }
 
-    /** The entity at this place, in the district that is there. */
+    /** Returns the entity with this location and the corresponding district. */
     static Entity place(Entity entity, Spot spot) {
         return around(spot).holding(entity.at(spot.point()));
     }
@@ -74,7 +74,7 @@ enum District {
         return entity.linking(Terms.IN_DISTRICT, List.of(id()));
     }
 
-    /** From the middle of a street to the middle of the next. */
+    /** Returns the blocks, bounded by street centre lines. */
     List<Plot> blocks() {
         List<Plot> blocks = new ArrayList<>();
         for (int row = southWest.row(); row < northEast.row(); row++) {

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.LineSegment;
 
-/** Each building is numbered on the street that is nearest to it, from the west or the south, without a gap. */
+/** Numbers buildings consecutively along their nearest street, starting from the west or south. */
 final class HouseNumbers {
 
     private record Front(Name street, boolean eastWest, LineSegment line) {}
@@ -25,7 +25,7 @@ final class HouseNumbers {
 
     private HouseNumbers() {}
 
-    /** By a building's id, its address. */
+    /** Returns the addresses by building id. */
     static Map<String, String> of(List<Land.Building> buildings) {
         Map<String, Integer> last = new HashMap<>();
         return buildings.stream()

@@ -4,11 +4,11 @@ import java.util.SplittableRandom;
 import org.chancery.twin.Terms;
 
 /**
- * A point of the town's lattice of 7 × 7. The inner 5 × 5 have signals; at the outer ones roads leave the town. They lie
- * the same for every seed, so that one recording of traffic fits every town.
+ * A node of the city's 7 × 7 grid. The inner 5 × 5 have signals; roads leave the city at the outer ones. Positions do
+ * not depend on the seed, so one traffic recording fits every generated city.
  *
- * @param column 0 in the west to 6
- * @param row 0 in the south to 6
+ * @param column from 0 in the west to 6
+ * @param row from 0 in the south to 6
  */
 record Junction(int column, int row) {
 
@@ -18,7 +18,7 @@ record Junction(int column, int row) {
     private static final int[] EAST = {-1380, -850, -430, 0, 420, 860, 1390};
     private static final int[] NORTH = {-1130, -780, -410, 0, 400, 790, 1120};
 
-    /** Such as {@code D3}. */
+    /** Returns a name such as {@code D3}. */
     String name() {
         return (char) ('A' + column) + "" + row;
     }
@@ -38,7 +38,7 @@ record Junction(int column, int row) {
     Spot spot() {
         SplittableRandom crooked = new SplittableRandom(column * 31L + row);
         double play = isOnCorridor() ? 14 : 42;
-        // The outskirts draw in towards the corners, as a town does that grew from its middle.
+        // Pull the corners inwards, as in a city that grew from its centre.
         double x = EAST[column] * (column % LAST == 0 ? 1 - 0.013 * (row - MIDDLE) * (row - MIDDLE) : 1);
         double y = NORTH[row] * (row % LAST == 0 ? 1 - 0.007 * (column - MIDDLE) * (column - MIDDLE) : 1);
         return new Spot(x + crooked.nextDouble(-play, play), y + crooked.nextDouble(-play, play));

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** What stands between the streets: parcels, their buildings, and the schools and companies in these. */
+/** Generates parcels, their buildings, and the schools and companies in them. */
 final class Land {
 
     record Building(String id, Name name, District district, Use use, Spot spot) {}
@@ -43,7 +43,7 @@ final class Land {
         random = new SplittableRandom(seed);
         for (District district : District.values()) {
             entities.add(district.entity());
-            // Whatever the lots say, an order against smog finds a school, a site and a works in every district.
+            // Every district gets a school, a building site and a factory, so smog measures always have targets.
             List<Use> owed = new ArrayList<>(List.of(Use.PUBLIC, Use.SITE, Use.INDUSTRY, Use.PARK));
             for (Plot block : district.blocks()) {
                 divide(block.inset(17), district, owed);
@@ -83,7 +83,7 @@ final class Land {
     }
 
     private void parcel(Plot plot, District district, Use use) {
-        // The two lists' lengths have no common divisor, so no pair comes twice before all have come.
+        // The list lengths are coprime, so no pair repeats until all have been used.
         Name first = FIRST.get(parcels % FIRST.size());
         Name second = SECOND.get(parcels % SECOND.size());
         Name stem = first.then(second.zh(), " " + second.en());

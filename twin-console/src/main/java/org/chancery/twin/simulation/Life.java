@@ -15,14 +15,14 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink.Report;
 
-/** The town's devices while it runs: which is due, what it measures, what it does when told. One thread at a time. */
+/** Simulates the city's devices: their reporting schedule, measurements and response to commands. Not thread-safe. */
 final class Life {
 
     /**
-     * What a town goes on from.
+     * The state from which a simulation resumes.
      *
-     * @param founded when its weather began
-     * @param reported by device, what it said last
+     * @param founded the start time of the weather model
+     * @param reported the latest readings, by device
      */
     record Past(Instant founded, Function<String, Map<String, Reading>> reported) {}
 
@@ -33,7 +33,7 @@ final class Life {
     private final Tampering tampering;
     private final Map<String, Entity> devices = new LinkedHashMap<>();
 
-    /** By device, the number of the period in which it has reported last. */
+    /** The index of the last period in which each device reported. */
     private final Map<String, Long> told = new HashMap<>();
 
     Life(long seed, List<Entity> town, Traffic traffic, Tampering tampering, Instant founded) {
@@ -44,7 +44,7 @@ final class Life {
         mains = new Mains(seed, town, lamp -> tampering.has(new Mischief.LampFailed(lamp)));
     }
 
-    /** Real devices do not forget their settings and counts when the twin moves to another node, so these do not. */
+    /** Restores settings and meter totals, since real devices would keep them across a failover. */
     void resume(Past past) {
         for (Entity device : devices.values()) {
             for (Reading last : past.reported.apply(device.id()).values()) {
@@ -72,7 +72,10 @@ final class Life {
         return reports;
     }
 
-    /** Neighbours speak of the same moment, so that they can bear each other out; all others are spread evenly. */
+    /**
+     * Returns the reporting offset. Neighbours report together so they can corroborate each other; the rest are spread
+     * evenly.
+     */
     private static int phase(Entity device) {
         return device.links(Terms.NEIGHBOURS).isEmpty() ? device.id().hashCode() : 0;
     }
@@ -87,7 +90,7 @@ final class Life {
         };
     }
 
-    /** Whatever comes of it, the device says at the next step what it does now. */
+    /** Applies a command. Whatever the result, the device reports its state in the next step. */
     Optional<String> order(String id, String attribute, String value) {
         Entity device = devices.get(id);
         if (device == null) {

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** Electricity: lamps that burn from dusk to dawn, and meters of buildings that each keep the hours of their use. */
+/** Simulates electricity use: lamps lit from dusk to dawn, and building meters with a daily profile per land use. */
 final class Mains {
 
     static final List<String> SWITCHES = List.of("auto", "on", "off");
@@ -27,7 +27,7 @@ final class Mains {
     private final Map<String, String> switches = new HashMap<>();
     private final Map<String, Count> counts = new HashMap<>();
 
-    /** @param failed whether a lamp has */
+    /** @param failed tests whether a lamp has failed */
     Mains(long seed, List<Entity> town, Predicate<String> failed) {
         this.seed = seed;
         this.failed = failed;
@@ -38,7 +38,7 @@ final class Mains {
         switches.put(lamp, position);
     }
 
-    /** A meter goes on from what it has reported before. */
+    /** Resumes a meter from its last reported total. */
     void resume(String meter, Instant at, double kwh) {
         counts.put(meter, new Count(at, kwh));
     }
@@ -84,7 +84,7 @@ final class Mains {
         return usual * (1 + 0.5 * Digits.noise(own, 1)) * (1 + 0.15 * Digits.drift(own, now.toEpochSecond(), 600));
     }
 
-    /** 1 at that hour, falling off on both sides, also over midnight. */
+    /** Returns 1 at the peak hour, falling off on both sides and wrapping around midnight. */
     private static double around(double hour, double peak, double width) {
         double away = Math.IEEEremainder(hour - peak, 24) / width;
         return Math.exp(-away * away / 2);

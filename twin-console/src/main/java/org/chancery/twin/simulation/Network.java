@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The town in SUMO's files: roads, signal programmes, routes, detectors and signs. */
+/** Writes the city as SUMO files: roads, signal programmes, routes, detectors and signs. */
 record Network(Sumo sumo, Path folder) {
 
-    /** Seconds. Twice the time from one junction to the next, so that alternate greens make a wave both ways. */
+    /**
+     * The signal cycle in seconds: twice the travel time between junctions, which gives a green wave in both
+     * directions.
+     */
     static final int CYCLE = 64;
 
     private static final int YELLOW = 3;
     private static final int EVEN_GREEN = CYCLE / 2 - YELLOW;
 
-    /** What the programme {@code peak} leaves to the streets that cross the corridor. */
+    /** The green time for cross streets in the {@code peak} programme. */
     private static final int SHORT_GREEN = 17;
 
     private static final String VEHICLES = """
@@ -35,7 +38,7 @@ record Network(Sumo sumo, Path folder) {
         network.write("nodes", junctions.stream().map(Network::node));
         network.write("edges", Road.ALL.stream().map(Network::edge));
         network.write("connections", approaches.stream().flatMap(Network::connections));
-        // Of a signal's programmes SUMO runs the one that it loads last: normal comes with the additional file.
+        // SUMO runs the programme loaded last, so 'normal' goes into the additional file.
         network.write(
                 "tlLogics",
                 Stream.concat(
@@ -59,9 +62,12 @@ record Network(Sumo sumo, Path folder) {
         return network;
     }
 
-    /** @param name of its log @param more further options */
+    /**
+     * @param name the name of the log file
+     * @param more additional command-line options
+     */
     Sumo.Session start(String name, long seed, String more) throws IOException {
-        // Nobody is lifted out of a jam, or a trip would be measured shorter than it is.
+        // Teleporting out of jams is disabled, because it would shorten the measured trips.
         return sumo.start(
                 folder,
                 name,
@@ -95,7 +101,7 @@ record Network(Sumo sumo, Path folder) {
                 road.isOnCorridor() ? "<lane index='0' allow='bus'/>" : "");
     }
 
-    /** Nobody turns left out of the corridor or into it. */
+    /** Returns a road's lane connections. Left turns into or out of the corridor are not allowed. */
     private static Stream<String> connections(Road road) {
         if (road.isOnCorridor()) {
             return Stream.of(
@@ -109,7 +115,7 @@ record Network(Sumo sumo, Path folder) {
                 : Stream.of(connection(road, 'r', 0, 0), connection(road, 's', 0, 0), connection(road, 'l', 0, 0));
     }
 
-    /** A signal has four lights: straight on and turning, east–west and then north–south. */
+    /** Builds a connection. A signal has four links: straight and turning, first east–west, then north–south. */
     private static String connection(Road road, char turn, int fromLane, int toLane) {
         return xml(
                 "<connection from='%s' to='%s' fromLane='%d' toLane='%d' tl='%s' linkIndex='%d'/>",
@@ -122,8 +128,8 @@ record Network(Sumo sumo, Path folder) {
     }
 
     /**
-     * Peak keeps the cycle and the start of the cross street's green, and cuts its end: platoons that cross come at its
-     * start, so few of them lose anything.
+     * Builds a signal programme. Peak keeps the cycle and only ends the cross street's green early. Crossing platoons
+     * arrive at its start, so few are delayed.
      */
     private static String programme(Junction junction, String name) {
         int across = name.equals("peak") ? SHORT_GREEN : EVEN_GREEN;
@@ -146,7 +152,7 @@ record Network(Sumo sumo, Path folder) {
                 String.join(" ", route.roads().stream().map(Road::name).toList()));
     }
 
-    /** An entry's sign, and the two further detectors: one ends before the stop line, one begins late. */
+    /** Builds an entry's sign and its two extra detectors: one ends before the stop line, the other starts late. */
     private static Stream<String> roadside(Road entry) {
         String area = "<laneAreaDetector id='%s%s' lane='%1$s' pos='%d' endPos='%d' freq='60' file='NUL'"
                 + " speedThreshold='0.1' timeThreshold='0'/>";

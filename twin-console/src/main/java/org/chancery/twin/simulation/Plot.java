@@ -3,7 +3,7 @@ package org.chancery.twin.simulation;
 import java.util.List;
 import org.locationtech.jts.geom.Geometry;
 
-/** A piece of ground with four corners: a block, a parcel, what a building stands on. */
+/** A quadrilateral of land: a block, a parcel or a building footprint. */
 record Plot(Spot southWest, Spot southEast, Spot northEast, Spot northWest) {
 
     /** @param east from 0 to 1 @param north from 0 to 1 */

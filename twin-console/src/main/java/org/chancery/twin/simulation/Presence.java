@@ -26,14 +26,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The town at the node that leads the journal. Without a quorum it stands still, and it ends only when another node has
- * taken it up: a jam that vanished with every election would be measured as the effect of some case. Thread-safe.
+ * Runs the simulation on the journal's leader. It pauses without a quorum and stops only when another node takes over.
+ * Otherwise every election would clear the jam, which would be measured as the effect of a case. Thread-safe.
  */
 public final class Presence implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Presence.class);
 
-    /** Whom the ledger names for the enrolment of the town's devices. */
+    /** The actor recorded in the ledger for enrolling the simulated devices. */
     private static final Actor INSTALLER = new Actor("simulation", "city", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
 
     private static final String SHELF = "simulation";
@@ -76,7 +76,7 @@ public final class Presence implements AutoCloseable {
         return steps(1, () -> {});
     }
 
-    /** @param tick is run before each */
+    /** @param tick runs before each step */
     public synchronized List<Report> steps(int count, Runnable tick) {
         if (described && !isClosed() && !mirror.kept(SHELF, HOST).equals(Optional.of(host))) {
             leave();
@@ -106,7 +106,7 @@ public final class Presence implements AutoCloseable {
         return reports;
     }
 
-    /** What the journal knows as it is goes unsaid; what was only in the town of another seed or size is removed. */
+    /** Stores new and changed entities, and removes those left over from a different seed or size. */
     private void describe() {
         State known = mirror.now();
         List<Event> news = new ArrayList<>(List.of(new Event.Kept(SHELF, HOST, Optional.of(host))));
@@ -147,7 +147,7 @@ public final class Presence implements AutoCloseable {
         return wire;
     }
 
-    /** A town that is held back is slow for a while; it does not hurry afterwards. */
+    /** Steps once a second. Time lost to backpressure is not made up afterwards. */
     private void live() {
         Duration pause = SECOND;
         while (!isClosed()) {
@@ -188,7 +188,10 @@ public final class Presence implements AutoCloseable {
         return open.getCount() == 0;
     }
 
-    /** A step is not interrupted, which would close the files that it is at; one that is held back loses its wire. */
+    /**
+     * Stops without interrupting a step, which would close the files it is using. Disconnecting releases a blocked
+     * step.
+     */
     @Override
     public void close() {
         open.countDown();

@@ -22,8 +22,8 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.SimulatedCity.Trip;
 
 /**
- * One round of SUMO's traffic with a jam that nobody acts on, played over and over where SUMO is not installed. The file
- * is gzipped text: a device's id, then a line for each change of what it reports, {@code second name=value …}.
+ * Loops one recorded cycle of SUMO traffic with an unmanaged jam, for machines without SUMO. The file is gzipped text:
+ * a device id, then one line per change in its values, {@code second name=value …}.
  */
 public final class Recording implements Traffic {
 
@@ -56,7 +56,10 @@ public final class Recording implements Traffic {
         return values;
     }
 
-    /** {@code ./chancery bench recording FILE} makes it anew, as is needed when streets or their devices change. */
+    /**
+     * Regenerates the recording ({@code ./chancery bench recording FILE}). Required when streets or their devices
+     * change.
+     */
     public static void main(String[] arguments) throws IOException {
         Sumo sumo = Sumo.installed().orElseThrow(() -> new IOException("SUMO is not installed; nothing was written"));
         Network network = Network.build(sumo, Files.createTempDirectory("chancery-recording"));
@@ -99,7 +102,7 @@ public final class Recording implements Traffic {
         return tracks.get(device).floorEntry(second).getValue();
     }
 
-    /** The past cannot be changed, but a device that is told to do what it does anyway has obeyed. */
+    /** Accepts only a command that matches the recorded value, since a recording cannot change. */
     @Override
     public Optional<String> set(String device, String value) {
         return reading(device).containsValue(value) ? Optional.empty() : Optional.of("recording");

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.chancery.twin.Terms;
 
-/** One direction between two junctions that are next to each other. */
+/** A one-way road between two adjacent junctions. */
 record Road(Junction from, Junction to) {
 
     static final List<Road> ALL = all();
@@ -21,7 +21,7 @@ record Road(Junction from, Junction to) {
         return List.copyOf(roads);
     }
 
-    /** Such as {@code A3B3}; SUMO knows it by this too. */
+    /** Returns a name such as {@code A3B3}, which is also the SUMO edge id. */
     String name() {
         return from.name() + to.name();
     }
@@ -34,7 +34,7 @@ record Road(Junction from, Junction to) {
         return new Road(to, from);
     }
 
-    /** @param turn at its end: {@code r} right, {@code l} left, {@code s} straight on */
+    /** @param turn the turn at the end of this road: {@code r} right, {@code l} left, {@code s} straight on */
     Road next(char turn) {
         int east = to.column() - from.column();
         int north = to.row() - from.row();
@@ -47,7 +47,7 @@ record Road(Junction from, Junction to) {
                 });
     }
 
-    /** SUMO's names of the lanes for everybody. The corridor has one more, number 0, along the kerb. */
+    /** Returns the SUMO ids of the general traffic lanes. The corridor also has a kerb lane, number 0. */
     List<String> lanes() {
         return isOnCorridor() ? List.of(name() + "_1", name() + "_2") : List.of(name() + "_0");
     }
@@ -60,17 +60,17 @@ record Road(Junction from, Junction to) {
         return from.isOnCorridor() && to.isOnCorridor();
     }
 
-    /** Whether traffic enters the corridor by it. */
+    /** Returns whether traffic enters the corridor on this road. */
     boolean isEntry() {
         return isOnCorridor() && !from.hasSignal();
     }
 
-    /** Whether it has a detector. */
+    /** Returns whether this road has a detector. */
     boolean isWatched() {
         return to.hasSignal() || isOnCorridor();
     }
 
-    /** In km/h. */
+    /** Returns the speed limit in km/h. */
     int speedLimit() {
         return isOnCorridor() ? 60 : 50;
     }
@@ -79,12 +79,15 @@ record Road(Junction from, Junction to) {
         return from.spot().distance(to.spot());
     }
 
-    /** Seconds from end to end at the limit. */
+    /** Returns the end-to-end travel time at the speed limit. */
     double freeSeconds() {
         return metres() * 3.6 / speedLimit();
     }
 
-    /** @param share of its length @param aside metres to the right of the street's middle */
+    /**
+     * @param share the fraction of the road's length
+     * @param aside metres to the right of the centre line
+     */
     Spot at(double share, double aside) {
         return from.spot().towards(to.spot(), share).aside(from.spot(), to.spot(), aside);
     }

@@ -6,17 +6,19 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.chancery.twin.SimulatedCity.Way;
 
-/** A way through the town, from one of its edges to another. */
+/** A route through the city, from one edge to another. */
 record Route(List<Road> roads) {
 
-    /** The roads by which traffic comes into the town. */
+    /** The roads on which traffic enters the city. */
     static final List<Road> GATES =
             Road.ALL.stream().filter(road -> !road.from().hasSignal()).toList();
 
-    /** By gate; the first goes straight on, the others turn off to the right somewhere, but not into the corridor. */
+    /**
+     * The routes from each origin. The first goes straight on; the others turn right once, but never into the corridor.
+     */
     static final Map<Road, List<Route>> FROM = GATES.stream().collect(Collectors.toMap(gate -> gate, Route::choices));
 
-    /** Along the next street to the right, from the corridor's first signal back to its last. */
+    /** Returns the detour along the next street to the right, from the corridor's first signal to its last. */
     static Route detour(Road entry) {
         return drive(entry, "rlssslr");
     }

@@ -15,10 +15,10 @@ import org.chancery.twin.simulation.Demand.Departure;
 import org.chancery.twin.simulation.Traci.Command;
 import org.chancery.twin.simulation.Traci.Domain;
 
-/** One SUMO with its travellers: the town itself, or a fork of it. One thread at a time. */
+/** One SUMO instance and its trips: either the main simulation or a fork. Not thread-safe. */
 final class Run implements AutoCloseable {
 
-    /** All that a fork starts from; SUMO's own part is in the file. */
+    /** The state from which a fork starts. SUMO's own state is in the file. */
     record Saved(
             Network network,
             String file,
@@ -47,7 +47,10 @@ final class Run implements AutoCloseable {
         return new Run(network, network.start("sumo", demand.draw(), ""), demand);
     }
 
-    /** SUMO's state holds neither signs nor lanes: the caller {@linkplain #set sets} what was saved, or something else. */
+    /**
+     * Starts a fork. SUMO's state omits signs and lanes, so the caller must {@linkplain #set apply} the saved or new
+     * settings.
+     */
     static Run fork(Saved saved, String name) throws IOException {
         Demand demand = saved.demand.expected();
         String from = " --load-state " + saved.file + " --begin " + saved.second;
@@ -66,7 +69,7 @@ final class Run implements AutoCloseable {
     void set(Map<String, String> settings) {
         List<Command> commands = new ArrayList<>();
         settings.forEach((device, value) -> commands.addAll(Controls.set(device, value)));
-        // A bus that does not look again stays in a lane that has been closed, and stands at its end for ever.
+        // Buses must choose their lane again, or they stay in a closed lane and wait at its end indefinitely.
         underWay.values().stream()
                 .filter(it -> it.way() == Way.BUS && settings.containsKey(Streets.BUS_LINE))
                 .forEach(bus -> commands.add(Domain.VEHICLE.set(Traci.CHOOSE_LANES, bus.vehicle(), null)));
@@ -77,7 +80,7 @@ final class Run implements AutoCloseable {
         return second;
     }
 
-    /** Who has set out and not arrived, also those who wait to get into the town; the earliest first. */
+    /** Returns the unfinished trips, including vehicles waiting to enter the city; earliest first. */
     Collection<Departure> underWay() {
         return underWay.values();
     }

@@ -20,7 +20,10 @@ import org.chancery.twin.SimulatedCity.Trip;
 import org.chancery.twin.TwinConfig;
 import org.chancery.twin.Uplink.Report;
 
-/** One town, whose {@link Life} begins with a step, and with the next if SUMO has failed. Thread-safe. */
+/**
+ * One simulated city. Its {@link Life} starts with the first step, and restarts with the next if SUMO fails.
+ * Thread-safe.
+ */
 public final class Simulation implements AutoCloseable {
 
     public static final Duration RUSH = Duration.ofSeconds(Demand.RUSH);
@@ -37,7 +40,7 @@ public final class Simulation implements AutoCloseable {
     private Life life;
     private boolean closed;
 
-    /** @param sumo empty plays the recording */
+    /** @param sumo empty to play the recording */
     Simulation(Setup setup, TwinConfig config, Optional<Sumo> sumo) {
         this.setup = setup;
         this.folder = config.folder().resolve("simulation");
@@ -59,7 +62,7 @@ public final class Simulation implements AutoCloseable {
         return sumo.isPresent() ? Forecasts.Source.SIMULATION : Forecasts.Source.RECORDING;
     }
 
-    /** Does nothing if it lives. */
+    /** Starts the simulation unless it is already running. */
     synchronized void begin(Life.Past past) {
         if (life != null) {
             return;
@@ -94,7 +97,7 @@ public final class Simulation implements AutoCloseable {
         try {
             return alive(it -> it.order(device, attribute, value)).orElse(offline);
         } catch (UncheckedIOException e) {
-            return offline; // the next step meets the same, and says so
+            return offline; // the next step hits the same failure and reports it
         }
     }
 
@@ -110,7 +113,7 @@ public final class Simulation implements AutoCloseable {
         return tampering.has(new Mischief.Replayed(device));
     }
 
-    /** The town waits only while its state is written. */
+    /** Compares the plans. The simulation is blocked only while its state is saved. */
     public List<Forecasts.Outcome> compare(Duration horizon) {
         return whatIf.compare(file -> alive(it -> it.traffic.save(file)).flatMap(saved -> saved), horizon);
     }
@@ -119,7 +122,7 @@ public final class Simulation implements AutoCloseable {
         return Optional.ofNullable(life).map(act);
     }
 
-    /** Until the next step. */
+    /** Stops the simulation until the next step. */
     synchronized void end() {
         if (life != null) {
             life.traffic.close();

@@ -6,7 +6,7 @@ import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.GeometryFactory;
 
-/** A place on the town's own plan, in metres from its centre: x along the corridor, y across it. */
+/** A point in local coordinates, in metres from the city centre: x along the corridor, y across it. */
 record Spot(double x, double y) {
 
     private static final GeometryFactory SHAPES = new GeometryFactory();
@@ -20,7 +20,7 @@ record Spot(double x, double y) {
         return new Spot(x + (other.x - x) * share, y + (other.y - y) * share);
     }
 
-    /** Moved to the right of somebody who goes from one place to the other. */
+    /** Returns this point shifted to the right of the given direction of travel. */
     Spot aside(Spot from, Spot to, double metres) {
         double share = metres / from.distance(to);
         return new Spot(x + (to.y - from.y) * share, y - (to.x - from.x) * share);
@@ -30,7 +30,7 @@ record Spot(double x, double y) {
         return StrictMath.hypot(other.x - x, other.y - y);
     }
 
-    /** WGS 84, to a decimetre, and the same on every machine. */
+    /** Converts to WGS 84 with decimetre precision. The result is identical on every machine. */
     Coordinate onEarth() {
         double east = x * StrictMath.cos(TURNED) - y * StrictMath.sin(TURNED);
         double north = x * StrictMath.sin(TURNED) + y * StrictMath.cos(TURNED);
@@ -47,7 +47,7 @@ record Spot(double x, double y) {
         return SHAPES.createLineString(spots.stream().map(Spot::onEarth).toArray(Coordinate[]::new));
     }
 
-    /** @param corners anticlockwise, as RFC 7946 wants them */
+    /** @param corners anticlockwise, as RFC 7946 requires */
     static Geometry polygon(List<Spot> corners) {
         List<Spot> ring = new ArrayList<>(corners);
         ring.add(corners.getFirst());

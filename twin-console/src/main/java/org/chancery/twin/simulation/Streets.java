@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** The roads as the twin is told of them, with the devices that watch and steer their traffic. */
+/** Generates the entities for roads and for the devices that monitor and control their traffic. */
 public final class Streets {
 
     public static final String CORRIDOR = Terms.id(Terms.CORRIDOR, "camphor");
@@ -18,12 +18,12 @@ public final class Streets {
             .mapToObj(number -> Terms.id(Terms.BUS, "1-" + number))
             .toList();
 
-    /** What the names of the two detectors beside an entry's own end in. */
+    /** The name suffixes of the two additional detectors at each corridor entry. */
     static final List<String> BESIDE = List.of("-b", "-c");
 
     private static final Name AVENUE = new Name("香樟大道", "Camphor Avenue");
 
-    // Five are those of the address library that the demonstration registers companies by.
+    // Five of these names match the address list that the demo uses to register companies.
     private static final List<Name> EAST_WEST = List.of(
             new Name("红柳路", "Tamarisk Road"),
             new Name("天池大道", "Tianchi Avenue"),
@@ -107,7 +107,7 @@ public final class Streets {
         return street(road).then(section + "段" + heading.zh() + "行", " " + section + " " + heading.en() + "bound");
     }
 
-    /** Three detectors that see one queue, so that none is believed alone, and the sign that drivers pass first. */
+    /** Creates three detectors on the same queue, which corroborate each other, and the sign ahead of them. */
     private static List<Entity> entry(Road road) {
         List<Entity> three = List.of(
                 detector(road, "", 0.7).having(Terms.ENTRY, true),

@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Eclipse SUMO as it is installed here: programs that are run, and nothing that is linked. */
+/** Launches the locally installed Eclipse SUMO as external processes; nothing is linked. */
 public final class Sumo {
 
     private static final long PATIENCE_SECONDS = 60;
 
-    /** Runs its arguments and ends them when its input ends, which it does however this process dies. */
+    /** Runs its arguments and kills them when stdin closes, which happens however this process exits. */
     private static final String LEASH = "exec 3<&0; (read x <&3; kill -9 $$) >/dev/null 2>&1 & exec \"$@\"";
 
     private final Path programs;
@@ -29,7 +29,7 @@ public final class Sumo {
         this.programs = programs;
     }
 
-    /** Looks in {@code SUMO_HOME} and along {@code PATH}. */
+    /** Searches {@code SUMO_HOME} and {@code PATH}. */
     public static Optional<Sumo> installed() {
         return Stream.concat(
                         Stream.ofNullable(System.getenv("SUMO_HOME")).map(home -> Path.of(home, "bin")),
@@ -54,8 +54,8 @@ public final class Sumo {
     }
 
     /**
-     * SUMO cannot be told to listen on loopback alone. It listens until its one client has come and no longer, so the
-     * port is knocked at every few milliseconds; if somebody else was first, nobody answers and the process is ended.
+     * Starts SUMO and connects. SUMO cannot bind to loopback only, but stops listening after its first client, so the
+     * port is tried every few milliseconds. If another client connects first, this fails and the process is killed.
      */
     Session start(Path folder, String name, String options) throws IOException {
         int port;
@@ -70,7 +70,7 @@ public final class Sumo {
                 try {
                     return new Session(process, new Socket(InetAddress.getLoopbackAddress(), port), log);
                 } catch (ConnectException notYet) {
-                    // it is loading its libraries
+                    // SUMO is still loading its libraries
                 }
             }
             throw new IOException("SUMO did not start: " + Files.readString(log));
@@ -80,11 +80,11 @@ public final class Sumo {
         }
     }
 
-    /** @param options separated by blanks; files in them are named from the folder */
+    /** @param options separated by spaces; file names are relative to the directory */
     private Process launch(String program, Path folder, String options, Path log) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of("/bin/sh", "-c", LEASH, "sh", programs.resolve(program).toString()));
-        // To validate, it would fetch schemas from the Internet.
+        // Validation would fetch schemas from the Internet.
         command.addAll(List.of((options + " --xml-validation never --no-warnings").split(" ")));
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(folder.toFile())
@@ -127,7 +127,7 @@ public final class Sumo {
             try {
                 return traci.send(commands);
             } catch (UncheckedIOException e) {
-                end(process); // what it would answer next may be the answer to this
+                end(process); // the next response could belong to this request
                 throw new UncheckedIOException(
                         "SUMO has failed (" + e.getCause() + "); see its log in " + log, e.getCause());
             }

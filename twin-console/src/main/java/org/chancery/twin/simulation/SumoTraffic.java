@@ -13,7 +13,7 @@ import org.chancery.twin.simulation.Traci.Command;
 import org.chancery.twin.simulation.Traci.Domain;
 import org.locationtech.jts.geom.Coordinate;
 
-/** Traffic that SUMO moves, as the devices along the roads see it. */
+/** Traffic simulated by SUMO, as measured by the roadside devices. */
 final class SumoTraffic implements Traffic {
 
     private final Run run;
@@ -58,7 +58,7 @@ final class SumoTraffic implements Traffic {
         return detectors.containsKey(device) ? detectors.get(device).reading() : bus(Streets.FLEET.indexOf(device));
     }
 
-    /** Between its trips, and while it waits to get into the town, a bus stands at an end of the line. */
+    /** Returns a bus's values. Between trips, and while waiting to enter the city, it is stationary at a terminus. */
     private Map<String, Object> bus(int index) {
         Optional<Departure> trip = run.underWay().stream()
                 .filter(it -> it.way() == Way.BUS && Demand.fleetIndex(it) == index)

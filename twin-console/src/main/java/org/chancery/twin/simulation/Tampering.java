@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.chancery.twin.Mischief;
 import org.chancery.twin.Uplink.Report;
 
-/** The mischief that is going on. Any thread may begin and end some; one at a time asks. */
+/** Holds the active injected faults. Any thread may add or remove them, but only one at a time may apply them. */
 final class Tampering {
 
     private final List<Mischief> all = new CopyOnWriteArrayList<>();
@@ -25,7 +25,7 @@ final class Tampering {
         return all.contains(mischief);
     }
 
-    /** The one that was begun last. */
+    /** Returns the index of the most recently injected smog. */
     OptionalInt smog() {
         return all.stream()
                 .filter(Mischief.Smog.class::isInstance)
@@ -33,7 +33,7 @@ final class Tampering {
                 .reduce((older, newer) -> newer);
     }
 
-    /** What becomes of a true report. */
+    /** Applies the active faults to a report; empty if the device is silenced. */
     Optional<Report> bend(Report truth) {
         frozen.keySet().retainAll(all);
         String device = truth.device();

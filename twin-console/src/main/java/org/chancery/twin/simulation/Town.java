@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.chancery.twin.Entity;
 import org.chancery.twin.Terms;
 
-/** Puts the town together: land, streets, and as many devices as are asked for. */
+/** Generates the whole city: parcels, streets and the requested number of devices. */
 public final class Town {
 
     private static final int STATIONS_A_DISTRICT = 4;
@@ -56,12 +56,12 @@ public final class Town {
         return entity.value(Terms.PERIOD).isPresent();
     }
 
-    /** What the town's clocks say, from 0 to 24. */
+    /** Returns the local time as fractional hours, from 0 to 24. */
     static double hour(ZonedDateTime moment) {
         return moment.toLocalTime().toSecondOfDay() / 3600.0;
     }
 
-    /** Seconds between two reports of a device. */
+    /** Returns a device's reporting period in seconds. */
     static int period(Entity device) {
         return ((Number) device.value(Terms.PERIOD).orElseThrow()).intValue();
     }
@@ -97,7 +97,7 @@ public final class Town {
         }
     }
 
-    /** Evenly along the kerbs; now and then one has a meter of its own. */
+    /** Adds lamps evenly along the kerbs. Some get their own meter. */
     private void lamps(int count) {
         double apart = Road.ALL.stream().mapToDouble(Road::metres).sum() / count;
         Map<Name, Integer> numbers = new HashMap<>();

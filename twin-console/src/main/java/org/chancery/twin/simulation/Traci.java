@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * As much of SUMO's Traffic Control Interface as the town needs (sumo.dlr.de/docs/TraCI/Protocol.html). Commands travel
- * many to a message, since the round trips are what costs. One thread at a time.
+ * A client for the required subset of SUMO's Traffic Control Interface (sumo.dlr.de/docs/TraCI/Protocol.html). Commands
+ * are batched, since round trips dominate the cost. Not thread-safe.
  */
 final class Traci {
 
-    /** The number of its command that gets a variable. */
+    /** An object domain, identified by the code of its "get variable" command. */
     enum Domain {
         SIGNAL(0xa2),
         LANE(0xa3),
@@ -38,7 +38,7 @@ final class Traci {
             return new Command(get, variable, id, null);
         }
 
-        /** @param value a text, an integer, an array of texts, a list of these for a compound, or null for none */
+        /** @param value a string, an integer, a string array, a list of these for a compound, or null for none */
         Command set(int variable, String id, Object value) {
             return new Command(get + 0x20, variable, id, value);
         }
@@ -51,7 +51,7 @@ final class Traci {
         }
     }
 
-    /** One step of the simulation; the last of its message. */
+    /** Advances the simulation by one step. Must be the last command in its message. */
     static final Command STEP = new Command(0x02, 0, "", null);
 
     static final int MEAN_SPEED = 0x11;
@@ -93,8 +93,8 @@ final class Traci {
     }
 
     /**
-     * @return the values of those commands that get one, in their order
-     * @throws UncheckedIOException if SUMO refuses one, is gone, or has not answered in a minute
+     * @return the results of the queries, in order
+     * @throws UncheckedIOException if SUMO rejects a command, has exited, or does not respond within a minute
      */
     Values send(List<Command> commands) {
         List<Object> values = new ArrayList<>();
@@ -226,7 +226,7 @@ final class Traci {
         return text;
     }
 
-    /** Taken one after the other, each as what it was asked for. */
+    /** Query results, which must be read in order and with the expected types. */
     static final class Values {
 
         private final List<Object> values;

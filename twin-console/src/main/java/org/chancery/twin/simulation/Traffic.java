@@ -5,20 +5,20 @@ import java.util.Map;
 import java.util.Optional;
 import org.chancery.twin.SimulatedCity.Trip;
 
-/** What moves on the town's roads, a second at a time. One thread at a time. */
+/** The city's road traffic, advanced one second at a time. Not thread-safe. */
 sealed interface Traffic extends AutoCloseable permits SumoTraffic, Recording {
 
     void step();
 
-    /** What a detector, bus, signal, sign or bus line would report now, by attribute. */
+    /** Returns the current values of a detector, bus, signal, sign or bus line, by attribute. */
     Map<String, Object> reading(String device);
 
-    /** @return empty if it was applied, otherwise why not */
+    /** @return empty if the value was applied, otherwise a reason code */
     Optional<String> set(String device, String value);
 
     List<Trip> trips();
 
-    /** @return empty if there is nothing that could be forked */
+    /** @return empty if this model cannot be forked */
     Optional<Run.Saved> save(String file);
 
     @Override

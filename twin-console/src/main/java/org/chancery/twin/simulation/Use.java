@@ -3,7 +3,7 @@ package org.chancery.twin.simulation;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** What a parcel is for, and how it is built on. */
+/** The use of a parcel, with the dimensions of its buildings. */
 enum Use {
     DWELLING('d', "苑", " Court", 0.78, 0.42, 9, 84),
     COMMERCE('c', "广场", " Plaza", 0.68, 0.66, 12, 170),
@@ -20,7 +20,7 @@ enum Use {
 
     final double deep;
 
-    /** Metres. */
+    /** In metres. */
     final int lowest;
 
     final int highest;
@@ -46,7 +46,7 @@ enum Use {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Metres from one building to the next. */
+    /** Returns the spacing between buildings, in metres. */
     double lot(District district) {
         return switch (this) {
             case DWELLING, COMMERCE -> 21 + 16 * district.rise;

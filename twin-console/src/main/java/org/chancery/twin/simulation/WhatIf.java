@@ -24,7 +24,7 @@ import org.chancery.twin.SimulatedCity.Way;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tries the plans, each in a SUMO of its own that starts from the town's saved state. One comparison at a time. */
+/** Simulates each plan in its own SUMO process, starting from the saved state. Runs one comparison at a time. */
 final class WhatIf implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WhatIf.class);
@@ -37,8 +37,8 @@ final class WhatIf implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param save writes the town's state to the file of that name, if it has one
-     * @return empty if it has none, or if SUMO fails, or if others have kept this one waiting for a minute
+     * @param save writes the simulation state, if any, to the named file
+     * @return empty if there is no state, SUMO fails, or other comparisons block this one for a minute
      */
     List<Outcome> compare(Function<String, Optional<Run.Saved>> save, Duration horizon) {
         int seconds = Math.clamp(horizon.toSeconds(), SHORTEST, LONGEST);
@@ -95,7 +95,7 @@ final class WhatIf implements AutoCloseable {
         }
     }
 
-    /** Forks that run end within a step. */
+    /** Stops running forks within one step. */
     @Override
     public void close() {
         closed = true;

@@ -1,5 +1,6 @@
 /**
- * A town that does not exist, for the twin to watch and act on (ADR 0051): drawn by code, its traffic moved by SUMO, its
- * air, meters and lamps by small models. The twin knows it only as it would know a real one, by what devices report.
+ * A fictional city for the twin to monitor and control (ADR 0051). Code generates its layout, SUMO simulates its
+ * traffic, and small models simulate its air, meters and lamps. As with a real city, the twin sees only what devices
+ * report.
  */
 package org.chancery.twin.simulation;

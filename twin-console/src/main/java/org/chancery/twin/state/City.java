@@ -18,23 +18,26 @@ import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 import org.chancery.twin.State;
 
-/** The hot state: the present, and every past one, are made by {@link #apply} alone. One thread applies, any may read. */
+/**
+ * The in-memory city state. Current and past states are both built only through {@link #apply}. One thread writes; any
+ * may read.
+ */
 final class City implements State {
 
     private final ConcurrentSkipListMap<String, Entity> entities;
     private final Map<String, ConcurrentSkipListMap<String, Entity>> byType = new ConcurrentHashMap<>();
 
-    /** Its values are never changed, so that readers and copies may hold them. */
+    /** The inner maps are immutable, so readers and copies can share them. */
     private final Map<String, Map<String, Reading>> reported = new ConcurrentHashMap<>();
 
-    /** In the order in which they were given: the newest of each attribute, and older ones that have not ended. */
+    /** The newest command per attribute, plus older unfinished ones, in the order they were issued. */
     private final Map<String, List<Order>> orders = new ConcurrentHashMap<>();
 
     City() {
         entities = new ConcurrentSkipListMap<>();
     }
 
-    /** A copy of one that does not change. */
+    /** Copies a state, which must not change during the copy. */
     City(City other) {
         entities = other.entities.clone();
         other.byType.forEach((type, all) -> byType.put(type, all.clone()));
@@ -68,7 +71,7 @@ final class City implements State {
         }
     }
 
-    /** An older order that ends late does not take the place of a newer one. */
+    /** Adds or updates a command. An older command that finishes late does not replace a newer one. */
     private static List<Order> with(List<Order> before, Order order) {
         List<Order> all = new ArrayList<>(before);
         all.replaceAll(known -> known.id().equals(order.id()) ? order : known);
@@ -102,12 +105,12 @@ final class City implements State {
         });
     }
 
-    /** Events that make its entities. */
+    /** Returns the events that rebuild the entities. */
     List<Event> described() {
         return entities.values().stream().<Event>map(Event.Described::new).toList();
     }
 
-    /** Events that make the rest of it; in the order of the ids, in which they compress best. */
+    /** Returns the events that rebuild readings and commands. Readings are sorted by id, which compresses best. */
     List<Event> reportedAndDesired() {
         return Stream.<Event>concat(
                         new TreeMap<>(reported).values().stream().flatMap(all -> all.values().stream()),

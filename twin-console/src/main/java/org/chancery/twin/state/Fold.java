@@ -16,15 +16,15 @@ import org.chancery.twin.journal.Batch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The city and its history after the first {@link #size} entries of the journal. One thread applies, any may read. */
+/** The city state and history after the first {@link #size} journal entries. One thread writes; any may read. */
 final class Fold {
 
     private static final Logger LOG = LoggerFactory.getLogger(Fold.class);
 
-    /** What reading an entry costs beside its events, in events. */
+    /** The fixed cost of replaying an entry, expressed in events. */
     private static final int ENTRY = 50;
 
-    /** Large events count as many. */
+    /** Large events count as one event per this many bytes. */
     private static final int EVENT_BYTES = 16;
 
     final City city = new City();
@@ -38,10 +38,10 @@ final class Fold {
     private Instant known = Instant.EPOCH;
     private long inChapter;
 
-    /** The snapshot that still has the entities as they are. */
+    /** The latest entity snapshot, if it is still current. */
     private Optional<Long> described = Optional.empty();
 
-    /** Why its history is of no more use. */
+    /** The error that made the history unusable. */
     private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
 
     private Fold(History history, int chapterEvents) {
@@ -50,7 +50,7 @@ final class Fold {
         this.chapterEvents = chapterEvents;
     }
 
-    /** Goes on from the last chapter in this folder, or from nothing if the file is damaged. */
+    /** Resumes from the last segment in this directory, or starts empty if the file is corrupt. */
     static Fold open(Path folder, int chapterEvents) {
         try {
             return restored(new History(folder), chapterEvents);
@@ -95,7 +95,7 @@ final class Fold {
         return personal.contains(id);
     }
 
-    /** SQLite may have rolled the open chapter back, so nothing more is written or asked here. */
+    /** Blocks further reads and writes, because SQLite may have rolled back the open segment. */
     void fail(RuntimeException why) {
         failure.compareAndSet(null, why);
     }
@@ -104,12 +104,16 @@ final class Fold {
         return Optional.ofNullable(failure.get());
     }
 
-    /** Whether it was made from this ledger, which has at least as many entries. */
+    /** Returns whether this projection was built from the ledger, which must have at least as many entries. */
     boolean isOf(Ledger ledger) {
         return size == 0 || ledger.leaf(size - 1).id().equals(last);
     }
 
-    /** The next entry. @return its events as they count */
+    /**
+     * Applies the next entry.
+     *
+     * @return its events as applied, with personal flags enforced
+     */
     List<Event> apply(Leaf leaf, Ledger ledger) {
         List<Event> events = new ArrayList<>();
         batch(leaf, ledger).ifPresent(batch -> {

@@ -18,11 +18,14 @@ import org.chancery.twin.history.History.Placed;
 import org.chancery.twin.journal.Batch;
 import org.chancery.twin.journal.Sealed;
 
-/** @param whole for the twin's own parts; otherwise nothing is told that a personal device has said or was told */
+/**
+ * @param whole true for the twin's own components; otherwise all data from and commands to personal devices are
+ *     withheld
+ */
 record NodeMirror(Replay replay, SideLedgers sides, Seals seals, boolean whole, Predicate<String> shelves)
         implements Mirror {
 
-    /** What a node has still to read may say of any device that it is personal. */
+    /** Withholds every device while the node is behind, since an unread entry may mark any of them personal. */
     private boolean isWithheld(String id) {
         return !whole && (replay.isBehind() || isPersonal(id));
     }
@@ -57,7 +60,7 @@ record NodeMirror(Replay replay, SideLedgers sides, Seals seals, boolean whole, 
         return placed(device, attribute, from, until, most).stream()
                 .map(Placed::reading)
                 .map(seals::opened)
-                .distinct() // one that came before its device was marked, and again after
+                .distinct() // a reading may have arrived both before and after its device was marked personal
                 .toList();
     }
 

@@ -13,8 +13,8 @@ import org.chancery.twin.history.History.Chapter;
 import org.chancery.twin.journal.Batch;
 
 /**
- * Time travel: the snapshot before a moment, and the journal from there. One moment is made at a time, however many ask, so
- * that sliders cannot take the machine from the present. Thread-safe.
+ * Rebuilds past states from the preceding snapshot and the journal. Only one is built at a time, so that time sliders
+ * cannot starve live processing. Thread-safe.
  */
 final class Past {
 
@@ -23,10 +23,10 @@ final class Past {
     private final History history;
     private final Personal personal;
 
-    /** By the size of the journal, the one that was asked for longest ago first. */
+    /** An LRU cache, keyed by journal size. */
     private final SequencedMap<Long, City> recent = new LinkedHashMap<>(CACHED, 1, true);
 
-    /** Entities change seldom and take longest to read: those of one snapshot, by its number. */
+    /** The entities of one snapshot, with its number. Entities rarely change and are the slowest part to load. */
     private Map.Entry<Long, City> described = Map.entry(-1L, new City());
 
     Past(History history, Personal personal) {
@@ -34,7 +34,7 @@ final class Past {
         this.personal = personal;
     }
 
-    /** @param batches by their entries */
+    /** @param batches loads a batch by entry index */
     synchronized State at(Instant moment, LongFunction<Batch> batches) {
         long size = history.sizeAt(moment);
         City city = recent.get(size);

@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.twin.Event;
 import org.chancery.twin.Terms;
 
-/** The devices that were ever described as personal. It is never taken back. Thread-safe. */
+/** The devices that were ever marked personal. The mark is permanent. Thread-safe. */
 final class Personal {
 
-    /** The first entry that said so of each. */
+    /** The first entry that marked each device. */
     private final Map<String, Long> since = new ConcurrentHashMap<>();
 
     void addAll(List<Map.Entry<String, Long>> known) {
@@ -20,7 +20,7 @@ final class Personal {
         return since.containsKey(id);
     }
 
-    /** An event of this entry as it counts: a later description without the flag gets it back. */
+    /** Records a personal flag, or restores it in a later update that omits it. */
     Event noted(Event event, long entry) {
         if (event instanceof Event.Described it) {
             if (it.entity().isPersonal()) {

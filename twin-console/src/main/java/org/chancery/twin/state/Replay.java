@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that applies the journal, on the leader as on every other node, and from the ledger's store alone: so
- * nothing shows that a quorum has not committed. If the history fails it, it begins another {@link Fold} and shows the old
- * present until the new one is as far.
+ * The single thread that applies the journal, on the leader and followers alike. It reads only from the ledger's store,
+ * so only committed events become visible. If the history fails, it builds a new {@link Fold} and serves the old
+ * current state until the new one has caught up.
  */
 final class Replay implements AutoCloseable {
 
@@ -30,13 +30,13 @@ final class Replay implements AutoCloseable {
 
     private static final Duration AGAIN = Duration.ofMillis(250);
 
-    /** After a failure, of the disk for instance: each attempt reads a chapter again. */
+    /** The delay after a failure such as a disk error, since each retry replays a segment. */
     private static final Duration RESPITE = Duration.ofSeconds(2);
 
-    /** How long a ledger that has a quorum may take to get back what a power cut took from its store. */
+    /** The time allowed for a ledger with a quorum to recover entries that its store lost in a power failure. */
     private static final Duration RECOVERING = Duration.ofMinutes(1);
 
-    /** Entries that are read together; each may have megabytes. */
+    /** The number of entries read at once; each may be several megabytes. */
     private static final int AT_A_TIME = 16;
 
     private final Path folder;
@@ -50,10 +50,10 @@ final class Replay implements AutoCloseable {
     private volatile Fold working;
     private volatile Fold shown;
 
-    /** The journal's size when this node found it. */
+    /** The journal's size when this node attached to it. */
     private volatile long backlog;
 
-    /** When the ledger was last seen without a quorum, or not at all. */
+    /** The last time that the ledger was missing or had no quorum. */
     private long alone = System.nanoTime();
 
     private volatile long told;
@@ -61,7 +61,7 @@ final class Replay implements AutoCloseable {
     private volatile boolean stuck;
     private volatile boolean closed;
 
-    /** @param finding asked again and again until there is a ledger */
+    /** @param finding polled until the ledger exists */
     Replay(Path folder, int chapterEvents, Supplier<Optional<Ledger>> finding, Consumer<List<Event>> followers) {
         this.folder = folder;
         this.chapterEvents = chapterEvents;
@@ -118,7 +118,10 @@ final class Replay implements AutoCloseable {
         ledger.ifPresent(this::read);
     }
 
-    /** A history of another ledger, or of more than a restored one has, is dropped; followers hear that all is gone. */
+    /**
+     * Attaches to the ledger. A history from another ledger, or ahead of a restored one, is discarded, and listeners
+     * see every entity removed.
+     */
     private void attach(Ledger found) {
         boolean shorter = found.head().size() < working.size();
         if (shorter && mayStillGrow(found)) {
@@ -139,7 +142,7 @@ final class Replay implements AutoCloseable {
 
     private boolean mayStillGrow(Ledger found) {
         if (found.writableTerm().isPresent()) {
-            return found.head().size() >= working.size(); // it has all there is, perhaps only since a moment ago
+            return found.head().size() >= working.size(); // the ledger is complete, but may have grown since the caller checked
         }
         if (!found.status().quorum()) {
             alone = System.nanoTime();
@@ -199,22 +202,22 @@ final class Replay implements AutoCloseable {
         return ledger.orElseThrow(Replay::notCurrent);
     }
 
-    /** For the present; its history may be closed. */
+    /** Returns the projection that serves the current state. Its history may be closed. */
     Fold shown() {
         return shown;
     }
 
-    /** How many entries the mirror shows and followers were told of. */
+    /** Returns the number of entries that are visible in the read model and were delivered to listeners. */
     long told() {
         return told;
     }
 
-    /** Whether this node is still to read what the journal had when it started. */
+    /** Returns whether this node is still replaying the entries that existed at startup. */
     boolean isBehind() {
         return ledger.isPresent() ? shown.size() < backlog : shown.size() > 0 || backlog > 0;
     }
 
-    /** Whether it has read all that it can without a quorum. */
+    /** Returns whether everything available without a quorum has been replayed. */
     boolean hasSettled() {
         return ledger.isPresent() ? told >= backlog : ahead;
     }
@@ -223,7 +226,7 @@ final class Replay implements AutoCloseable {
         return !closed && !stuck && shown.failure().isEmpty();
     }
 
-    /** A question to the history or the ledger. */
+    /** Runs a query against the history or the ledger. */
     <T> T ask(Function<Fold, T> question) {
         Fold fold = shown;
         if (fold.failure().isPresent()) {
@@ -244,7 +247,7 @@ final class Replay implements AutoCloseable {
         return new EngineException.NotCurrent(new IllegalStateException("this node is replaying the city's journal"));
     }
 
-    /** Waits until something holds that this thread brings about; an interrupt is kept for later. */
+    /** Waits for a condition that the apply thread will satisfy. An interrupt is deferred until the wait ends. */
     synchronized boolean await(BooleanSupplier condition, Duration atMost) {
         boolean interrupted = false;
         long end = System.nanoTime() + atMost.toNanos();
@@ -261,7 +264,7 @@ final class Replay implements AutoCloseable {
         return condition.getAsBoolean();
     }
 
-    /** Ends the open chapter, so that the next start reads nothing again. */
+    /** Stops and commits the open segment, so that the next start has nothing to replay. */
     @Override
     public void close() {
         synchronized (this) {

@@ -22,21 +22,21 @@ import org.chancery.twin.journal.Scribe;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The journal on one node, and the mirror that is made from it there. Thread-safe. */
+/** One node's replica of the journal, and the read model derived from it. Thread-safe. */
 public final class Replica implements Journal, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-    /** A node starts without a quorum too, and while it reads a long journal. */
+    /** Limits the wait, so that a node also starts without a quorum or with a long journal to replay. */
     private static final Duration STARTING = Duration.ofSeconds(10);
 
     private static final Duration SHOWING = Duration.ofSeconds(60);
 
     /**
-     * What is traded against what.
+     * Performance trade-offs.
      *
-     * @param chapterEvents events between two snapshots: fewer take more disk, more make the past slower to reach
-     * @param pace least time between two entries in the long run: less is more work, more is delay
+     * @param chapterEvents the events between snapshots: fewer use more disk, more slow down historical queries
+     * @param pace the minimum average interval between entries: shorter adds load, longer adds latency
      */
     public record Tuning(int chapterEvents, Duration pace) {
         public static final Tuning USUAL = new Tuning(200_000, Duration.ofMillis(50));
@@ -49,7 +49,7 @@ public final class Replica implements Journal, AutoCloseable {
     private final Replay replay;
     private final Scribe scribe;
 
-    /** The last term in which this node led, and what the journal had before. */
+    /** The last term in which this node led, and the journal size at its start. */
     private record Reign(long term, long inherited) {}
 
     private Reign reign = new Reign(-1, 0);
@@ -60,9 +60,10 @@ public final class Replica implements Journal, AutoCloseable {
     }
 
     /**
-     * Returns once it has read the journal, or has to wait for a quorum; after ten seconds it goes on by itself.
+     * Starts the replica. Returns once the journal is replayed or a quorum is needed; after ten seconds, replay
+     * continues in the background.
      *
-     * @param founding has the side ledger added; run again and again as long as there is none
+     * @param founding creates the side ledger; retried until it exists
      */
     public static Replica start(
             TwinConfig config, SideLedgers sides, HouseholdKeys keys, Runnable founding, Tuning tuning) {
@@ -100,7 +101,7 @@ public final class Replica implements Journal, AutoCloseable {
         return sides.ledger(LEDGER);
     }
 
-    /** A new leader decides nothing before it has read what the last one wrote. */
+    /** Returns the right to append. A new leader gets it only after applying the previous leader's entries. */
     private synchronized Optional<Scribe.Lead> lead() {
         try {
             return replay.found()
@@ -148,7 +149,7 @@ public final class Replica implements Journal, AutoCloseable {
         return () -> followers.remove(own);
     }
 
-    /** A follower's failure is its own. */
+    /** Notifies all listeners. A failing listener does not affect the others. */
     private void tell(List<Event> events) {
         for (Consumer<List<Event>> follower : followers) {
             try {
@@ -159,16 +160,16 @@ public final class Replica implements Journal, AutoCloseable {
         }
     }
 
-    /** With all that personal devices report: for the twin's own parts. */
+    /** Returns the unfiltered read model, including personal readings, for the twin's own components. */
     public Mirror mirror() {
         return new NodeMirror(replay, sides, seals, true, any -> true);
     }
 
     /**
-     * The same for a part that works also where the journal is not writable. What a node has still to read may say of any
-     * device that it is personal.
+     * Returns the unfiltered read model for components that also run on followers. It must be current, since an unread
+     * entry may mark any device personal.
      *
-     * @throws EngineException.NotCurrent while this node has not read its journal, or cannot read on
+     * @throws EngineException.NotCurrent while this node is replaying its journal or cannot continue
      */
     public Mirror current() {
         if (replay.found().isEmpty() || replay.isBehind() || !replay.isSound()) {
@@ -177,16 +178,16 @@ public final class Replica implements Journal, AutoCloseable {
         return mirror();
     }
 
-    /** For a part that answers people, and itself decides what they see of its shelves. */
+    /** Returns the filtered read model for a user-facing component that controls access to collections itself. */
     public Mirror mirror(Actor actor) {
         return mirror(actor, any -> true);
     }
 
     /**
-     * As {@link org.chancery.twin.Twin#mirror}. The twin's own parts, which ask at its start, get theirs also while this
-     * node is behind; it withholds what any device reports until then.
+     * Implements {@link org.chancery.twin.Twin#mirror}. The twin's own components call this at startup and succeed even
+     * while the node is behind; all readings are withheld until it catches up.
      *
-     * @param shelves which may be read
+     * @param shelves selects the collections that may be read
      */
     public Mirror mirror(Actor actor, Predicate<String> shelves) {
         ControlRoom.mayWatch(actor);

@@ -15,12 +15,12 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.journal.Sealed;
 
 /**
- * Seals households' readings before the journal gets them, and opens one when it is asked for. It keeps neither a key nor what
- * it has opened, so an erasure holds at once, and there is nothing to clean up after it. Thread-safe.
+ * Encrypts household readings before they reach the journal, and decrypts them on demand. It caches neither keys nor
+ * plaintext, so erasure takes effect immediately and needs no cleanup. Thread-safe.
  */
 record Seals(HouseholdKeys keys) {
 
-    /** @param known whether the journal has said of a device that it is personal; these events may say so too */
+    /** @param known whether the journal has marked a device personal; these events may mark more */
     List<Event> sealed(List<? extends Event> events, Predicate<String> known) {
         Set<String> flagged = new HashSet<>();
         for (Event event : events) {
@@ -42,12 +42,12 @@ record Seals(HouseholdKeys keys) {
                 .toList();
     }
 
-    /** As it was reported; as it is if it is not sealed, or if its key is gone. */
+    /** Returns the original reading, or the argument if it is not encrypted or its key was erased. */
     Reading opened(Reading reading) {
         return open(reading).map(Sealed.Opened::reading).orElse(reading);
     }
 
-    /** The same of each. */
+    /** Decrypts each reading where possible. */
     Map<String, Reading> opened(Map<String, Reading> reported) {
         if (reported.values().stream().noneMatch(reading -> reading.value() instanceof Sealed)) {
             return reported;
@@ -57,7 +57,7 @@ record Seals(HouseholdKeys keys) {
         return Collections.unmodifiableMap(all);
     }
 
-    /** Empty if it is not sealed, or if its key is gone. */
+    /** Decrypts a reading; empty if it is not encrypted or its key was erased. */
     Optional<Sealed.Opened> open(Reading reading) {
         return reading.value() instanceof Sealed value
                 ? keys.key(ControlRoom.TWIN, reading.device(), value.tenancy()).flatMap(key -> value.open(reading, key))

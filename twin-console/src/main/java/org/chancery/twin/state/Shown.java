@@ -10,7 +10,10 @@ import org.chancery.twin.Order;
 import org.chancery.twin.Reading;
 import org.chancery.twin.State;
 
-/** A state without what some devices report, and without their orders: one that is confirmed tells the same. */
+/**
+ * A state that hides the readings of some devices, and also their commands, since a confirmed command reveals a
+ * reading.
+ */
 record Shown(Supplier<State> state, Predicate<String> withheld, Seals seals) implements State {
 
     @Override
@@ -38,7 +41,10 @@ record Shown(Supplier<State> state, Predicate<String> withheld, Seals seals) imp
         return unlessWithheld(id, state.get().desired(id));
     }
 
-    /** Asked after the reading, since a device is flagged before what comes with the flag is applied. */
+    /**
+     * Checks the flag after the values were read, because a device is flagged before the accompanying events are
+     * applied.
+     */
     private <T> Map<String, T> unlessWithheld(String id, Map<String, T> read) {
         return withheld.test(id) ? Map.of() : read;
     }

@@ -1,5 +1,5 @@
 /**
- * The fold over the journal (ADR 0049): what the city is now, what it was, and what of it people may see. {@link
- * org.chancery.twin.state.Replica} is the way in.
+ * The projection of the journal (ADR 0049): the city's current and past state, and what users may see of it. The entry
+ * point is {@link org.chancery.twin.state.Replica}.
  */
 package org.chancery.twin.state;

@@ -9,16 +9,18 @@ import java.util.stream.Collectors;
 import org.chancery.twin.Mirror;
 import org.chancery.twin.Terms;
 
-/** What the trusted readings of a district's air stations say. A day's index is the mean of its hours' means. */
+/**
+ * Computes a district's air quality from its stations' trusted readings. A daily index is the mean of the hourly means.
+ */
 record Air(Mirror mirror, Holds holds, Orders orders, Clock clock) {
 
     private static final Duration DAY = Duration.ofDays(1);
     private static final int DAYS = 4;
 
     /**
-     * {@code aqi1} is of the last 24 hours, {@code aqi2} of those before, and so on. An earlier day with fewer than
-     * {@code leastHours} is 0, and so adds to no tier (GB 3095-2012, table 4, asks for 20); of the last one the hours are
-     * told.
+     * Reads the daily indices: {@code aqi1} for the last 24 hours, {@code aqi2} for the day before, and so on. An
+     * earlier day with fewer than {@code leastHours} of data is 0 and counts towards no tier (GB 3095-2012, table 4,
+     * requires 20). For the latest day, the number of hours is returned too.
      */
     Map<String, Object> read(Step step) {
         Map<String, Object> told = new HashMap<>();
@@ -39,7 +41,10 @@ record Air(Mirror mirror, Holds holds, Orders orders, Clock clock) {
         return told;
     }
 
-    /** After is all the time that measures were in force: the last day alone would flatter, since it lifted them. */
+    /**
+     * Measures the effect over the whole time that measures were active. The last day alone would be biased, since it
+     * caused them to be lifted.
+     */
     Map<String, Object> effect(Step step) {
         return orders.spanOf(step)
                 .map(inForce -> {

@@ -13,8 +13,8 @@ import org.chancery.twin.Journal;
 import org.chancery.twin.Mirror;
 
 /**
- * What the twin does for the services {@code ctt}, {@code cte} and {@code iot} (ADR 0053). Topics measure and carry out;
- * whatever is to be decided the models decide, where witnesses can judge it.
+ * The twin's job handlers for the services {@code ctt}, {@code cte} and {@code iot} (ADR 0053). Handlers only measure
+ * and act. Decisions belong in the models, where witnesses can check them.
  */
 public record CityTopics(
         Journal journal, Mirror mirror, Graph graph, Commands commands, Forecasts forecasts, Clock clock) {

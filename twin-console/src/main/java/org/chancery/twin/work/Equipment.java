@@ -22,18 +22,18 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 
 /**
- * Whether a device is well, and the opening of its inspection. Of a device in a dwelling no reading is looked at here:
- * only the faults of its messages, and its alert.
+ * Diagnoses devices and opens inspection cases. For a household device, it uses only message faults and the alert,
+ * never readings.
  */
 record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
 
     private static final String WELL = "none";
     private static final int MOST_FAULTS = 1_000;
 
-    /** A device is silent only once it has missed so many reports. */
+    /** A device counts as silent only after missing this many reports. */
     private static final int PERIODS = 3;
 
-    /** Gaps and overload tell of the way and of the twin, not of the device. */
+    /** Excludes gaps and overload, which are problems of the network or the twin, not of the device. */
     private static final List<Fault.Kind> WORST_FIRST =
             List.of(Fault.Kind.FORGED, Fault.Kind.REPLAY, Fault.Kind.CLOCK_SHIFT, Fault.Kind.MALFORMED);
 
@@ -47,7 +47,7 @@ record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
                 "held", holds.isHeldByAnother("inspection", step),
                 "ailment", ailment,
                 "alertStands", alertStands(step)));
-        if (!mirror.isPersonal(device.id())) { // else its name tells where somebody lives
+        if (!mirror.isPersonal(device.id())) { // the name of a household device would reveal a home address
             told.put(Dispatch.PLACE, Step.nameOf(device));
         }
         if (!ailment.equals(WELL)) {
@@ -56,7 +56,9 @@ record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
         return told;
     }
 
-    /** The effect is told where the readings were what was wrong. A device that was removed ails no more. */
+    /**
+     * Rechecks a device, and reports the effect if its readings were the problem. A removed device counts as healthy.
+     */
     Map<String, Object> check(Step step) {
         Map<String, Object> told = new HashMap<>(Map.of("ailment", WELL, "alertStands", alertStands(step)));
         mirror.now().entity(step.subject()).ifPresent(device -> {
@@ -69,7 +71,7 @@ record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
         return told;
     }
 
-    /** One case for each of {@code failedDevices}, also if the step is done again. */
+    /** Opens one case for each of {@code failedDevices}. Idempotent. */
     Map<String, Object> openInspections(Step step) {
         List<String> numbers = new ArrayList<>();
         for (String device : step.text("failedDevices").lines().toList()) {
@@ -136,7 +138,7 @@ record Equipment(Mirror mirror, Holds holds, ControlRoom room, Clock clock) {
                 .orElse(readings.isEmpty() && period(device).isPresent() ? "silent" : WELL);
     }
 
-    /** Per cent of the reports that were due which came, and were trusted in full. */
+    /** Returns the percentage of expected reports that arrived and were fully trusted. */
     private Optional<Double> trusted(Entity device, Span window) {
         return period(device).filter(period -> !mirror.isPersonal(device.id())).map(period -> {
             Collection<Boolean> reports = readings(device, window).stream()

@@ -11,10 +11,14 @@ import org.chancery.twin.Evidence;
 import org.chancery.twin.Exhibit;
 import org.chancery.twin.Mirror;
 
-/** Hands a case's readers what it carries by hash. @param mirror the whole one */
+/**
+ * Resolves the documents that a case references by hash, for users who may read the case.
+ *
+ * @param mirror the unfiltered read model
+ */
 public record Exhibits(Engine engine, Mirror mirror) {
 
-    /** No id holds either. */
+    /** Ids contain neither quotes nor whitespace. */
     private static final Pattern BETWEEN_IDS = Pattern.compile("[\"\\s]");
 
     /** See {@link org.chancery.twin.Twin#exhibits}. */
@@ -24,7 +28,7 @@ public record Exhibits(Engine engine, Mirror mirror) {
                         named(caseNumber, "ordersHash", Exhibit.Kind.ORDERS, Orders.SHELF))
                 .toList();
         if (!all.isEmpty()) {
-            engine.cases().view(reader, caseNumber); // refuses who may not read it
+            engine.cases().view(reader, caseNumber); // throws if the user may not read the case
         }
         return all;
     }
@@ -34,7 +38,7 @@ public record Exhibits(Engine engine, Mirror mirror) {
                 .map(hash -> new Exhibit(kind, hash.text(), hash.since(), text(shelf, hash.text())));
     }
 
-    /** Whole or not at all: a part would have another hash. */
+    /** Returns the whole text or nothing, since a redacted text would not match its hash. */
     private Optional<String> text(String shelf, String hash) {
         return mirror.kept(shelf, hash)
                 .filter(text -> TextHash.of(text).equals(hash))

@@ -10,8 +10,8 @@ import org.chancery.twin.Journal;
 import org.chancery.twin.Mirror;
 
 /**
- * Keeps two cases from fighting over one corridor, district or device: the first that asks holds it until it has ended,
- * however it ends. Who holds what is in the journal, so the next leader knows it. Thread-safe.
+ * Prevents two cases from acting on the same corridor, district or device. The first case holds the lock until it ends,
+ * for any reason. Locks are stored in the journal, so they survive failover. Thread-safe.
  */
 final class Holds {
 
@@ -28,9 +28,9 @@ final class Holds {
     }
 
     /**
-     * Takes the step's subject for its case, unless another has it.
+     * Locks the job's subject for its case, or returns true if another case holds the lock.
      *
-     * @param concern what is done to the subject; cases of different concerns do not hinder each other
+     * @param concern the kind of action on the subject; cases with different concerns do not block each other
      */
     synchronized boolean isHeldByAnother(String concern, Step step) {
         String key = concern + " " + step.subject();
@@ -45,7 +45,7 @@ final class Holds {
         return false;
     }
 
-    /** When a case began; empty if it has ended. */
+    /** Returns a case's start time; empty if it has ended. */
     Optional<Instant> started(String number) {
         return dispatch.cases(ControlRoom.TWIN, Optional.empty()).stream()
                 .filter(open -> open.number().equals(number))

@@ -20,38 +20,44 @@ import org.chancery.twin.Journal;
 import org.chancery.twin.Mirror;
 import org.chancery.twin.Order;
 
-/** Gives the orders of a step, and tells its case what came of them. */
+/** Issues a job's device commands and reports the results to its case. */
 record Orders(Journal journal, Mirror mirror, Commands commands) {
 
-    /** Holds, under the variable {@code ordersHash}, the text of which that is the SHA-256. */
+    /** Stores command logs by their SHA-256, which the case holds in the variable {@code ordersHash}. */
     static final String SHELF = "orders";
 
     private static final String REASONS = "org.chancery.twin.work.reasons";
 
-    /** A variable has room for 4,000 characters; {@code notApplied} counts all, and the shelf names all. */
+    /**
+     * A variable holds 4,000 characters. {@code notApplied} still counts every failure, and the stored log lists them
+     * all.
+     */
     private static final int ROOM = 3_900;
 
-    /** @param usual whether it is what the device does when nobody has ordered anything */
+    /** @param usual whether this is the device's default, without any command */
     record Wish(String device, String attribute, String value, boolean usual) {}
 
-    /** A step that is done again finds its orders under the same ids, and gives none twice. */
+    /** Returns a stable id, so that a retried job does not issue a command twice. */
     private static String id(Step step, String device) {
         return step.job().id() + "/" + device;
     }
 
-    /** The newest order that the device was given for this attribute, by whichever case. */
+    /** Returns the newest command for this device and attribute, from any case. */
     Optional<Order> last(Wish wish) {
         return Optional.ofNullable(mirror.now().desired(wish.device()).get(wish.attribute()));
     }
 
-    /** Unless the device has reported to be as wished since any order to the contrary: an unconfirmed one may hold. */
+    /**
+     * Returns true unless the device has reported the desired value since the last conflicting command, which may apply
+     * even if unconfirmed.
+     */
     boolean isNeeded(Step step, Wish wish) {
         Optional<Order> last = last(wish);
         if (last.filter(order -> !order.stage().isLast() || order.id().equals(id(step, wish.device())))
                 .isPresent()) {
             return true;
         }
-        if (mirror.isPersonal(wish.device())) { // whether it needs one would tell what it reports
+        if (mirror.isPersonal(wish.device())) { // a decision based on its readings would reveal them
             return last.map(order -> failed(order) || !order.value().equals(wish.value()))
                     .orElse(!wish.usual());
         }
@@ -63,7 +69,7 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
                 .orElse(!wish.usual() || contrary.isPresent());
     }
 
-    /** Side by side; returns each at its last stage. */
+    /** Issues the commands in parallel and returns each in its final stage. */
     List<Order> give(Step step, List<Wish> wishes) {
         Duration patience = step.duration("patience");
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -82,9 +88,10 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
     }
 
     /**
-     * The variables that tell of orders. Their stages and read-backs are kept in the journal, and the case gets the hash.
+     * Returns the result variables for the commands. Their stages and read-backs are stored in the journal, and the
+     * case gets the hash.
      *
-     * @param adding whether what was not applied is added to what the case knows of already
+     * @param adding whether to add failures to those that the case already has
      */
     Map<String, Object> tell(Step step, List<Order> given, boolean adding) {
         List<Order> failed = given.stream().filter(Orders::failed).toList();
@@ -106,7 +113,7 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
         return order.stage() != Order.Stage.CONFIRMED;
     }
 
-    /** In both languages, as {@link Step#nameOf}. */
+    /** Describes a failure in both languages, like {@link Step#nameOf}. */
     private String why(Order order) {
         String name = mirror.now()
                 .entity(order.device())
@@ -137,7 +144,7 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
                     .map(stage -> "stage %s %s %s".formatted(stage.at(), stage.stage(), stage.reason()))
                     .forEach(line -> text.append(line.strip()).append('\n'));
             Optional.ofNullable(mirror.now().reported(order.device()).get(order.attribute()))
-                    .filter(read -> !mirror.isPersonal(read.device())) // no erasure reaches the shelf
+                    .filter(read -> !mirror.isPersonal(read.device())) // stored documents cannot be erased
                     .ifPresent(
                             read -> text.append("read %s %s %s\n".formatted(read.at(), read.sequence(), read.value())));
         }
@@ -146,7 +153,7 @@ record Orders(Journal journal, Mirror mirror, Commands commands) {
         return hash;
     }
 
-    /** From a case's first order until the last stage of its last; empty if it has given none. */
+    /** Returns the range from a case's first command to the latest stage of its last; empty if it has issued none. */
     Optional<Span> spanOf(Step step) {
         List<Order> stages = mirror.orders(step.caseNumber());
         return stages.isEmpty()

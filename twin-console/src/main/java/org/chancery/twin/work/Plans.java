@@ -12,10 +12,10 @@ import org.chancery.twin.Order;
 import org.chancery.twin.Terms;
 import org.chancery.twin.work.Orders.Wish;
 
-/** Tries the plans for a corridor, and brings it into the state of one. {@code NONE} is the normal state. */
+/** Compares and applies traffic plans for a corridor. {@code NONE} is the normal state. */
 record Plans(Graph graph, Forecasts forecasts, Orders orders) {
 
-    /** What the devices of one type do, usually and from a plan on. */
+    /** The setting of one device type, by default and from a given plan upwards. */
     private record Lever(String type, String attribute, String usual, Plan from, String value) {
 
         Wish wish(String device, Plan plan) {
@@ -32,15 +32,15 @@ record Plans(Graph graph, Forecasts forecasts, Orders orders) {
             new Lever(Terms.SIGN, Terms.MESSAGE, "blank", Plan.C, "divert"));
 
     /**
-     * Of each plan a line for people ({@code tripsC}), and in per cent what it saves along the corridor ({@code gainC}),
-     * what it costs across it ({@code riseC}), and what it saves more than a lesser plan ({@code leadCA}).
-     * {@code effectWithout} is published beside what is measured later.
+     * Forecasts each plan. Returns a display line ({@code tripsC}) and, in per cent, the saving along the corridor
+     * ({@code gainC}), the cost across it ({@code riseC}) and the advantage over each lesser plan ({@code leadCA}).
+     * {@code effectWithout} is published next to the effect measured later.
      */
     Map<String, Object> compare(Step step) {
         List<Outcome> outcomes = forecasts.compare(step.subject(), step.duration("horizon"));
         if (outcomes.size() != Plan.values().length || !outcomes.stream().allMatch(Plans::isComparable)) {
             Map<String, Object> told = new HashMap<>(Map.of("forecast", "none"));
-            told.put("effectWithout", null); // an earlier comparison's is stale
+            told.put("effectWithout", null); // clear the stale value of an earlier comparison
             return told;
         }
         Outcome none = outcomes.getFirst();
@@ -88,7 +88,7 @@ record Plans(Graph graph, Forecasts forecasts, Orders orders) {
         return orders.tell(step, bring(step, Plan.NONE), true);
     }
 
-    /** Whether a device of the corridor may be out of its normal state, whichever case has left it so. */
+    /** Returns whether any device on the corridor may be out of its normal state, due to any case. */
     boolean areInForce(Step step) {
         return !needed(step, graph.touched(step.subject()), Plan.NONE).isEmpty();
     }

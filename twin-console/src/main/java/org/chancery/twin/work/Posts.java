@@ -9,14 +9,14 @@ import org.chancery.twin.Order;
 import org.chancery.twin.Terms;
 import org.chancery.twin.work.Orders.Wish;
 
-/** Sends a signed order to a district's posts, one for each step, so that each has a record and a receipt of its own. */
+/** Sends signed commands to a district's posts, one per job, so that each has its own record and receipt. */
 record Posts(Mirror mirror, Graph graph, Orders orders) {
 
     static final String NORMAL = "normal";
 
     /**
-     * A post is ordered what the variable named like its measure says. While {@code ordersLeft} is above 0, a round goes
-     * on behind {@code post}.
+     * Sends the next post the regime in the variable named after its measure. While {@code ordersLeft} is above 0,
+     * iteration continues after {@code post}.
      */
     Map<String, Object> orderNext(Step step) {
         List<String> posts = graph.touched(step.subject()).getOrDefault(Terms.POST, List.of());
@@ -39,7 +39,7 @@ record Posts(Mirror mirror, Graph graph, Orders orders) {
         return told;
     }
 
-    /** Empty for a post whose measure the model does not know. */
+    /** Returns the desired regime; empty if the model does not define the post's measure. */
     private Optional<Wish> wish(Step step, String post) {
         return mirror.now()
                 .entity(post)
@@ -49,7 +49,7 @@ record Posts(Mirror mirror, Graph graph, Orders orders) {
                 .map(regime -> new Wish(post, Terms.REGIME, regime, regime.equals(NORMAL)));
     }
 
-    /** An order that its terminal did not take may have been served by hand, and has to be lifted all the same. */
+    /** Checks even failed commands, since one may have been delivered by hand and must still be lifted. */
     private boolean wasToldOtherwise(Wish wish) {
         return orders.last(wish)
                 .filter(order -> !order.value().equals(wish.value()))

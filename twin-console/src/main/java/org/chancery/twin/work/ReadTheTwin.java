@@ -16,13 +16,14 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.State;
 
 /**
- * The one way by which what a personal device reports leaves the twin: a step whose model names its purpose. The engine
- * records the access with the values. An attribute that the entity lacks, or whose reading is not trusted, is null. A model
- * that can do without the value asks for {@code energyQuality} instead of {@code energy}: the name of the latest reading's
- * {@link Quality}. Variables stand in clear, so of a household's device either becomes a {@linkplain Dispatch.Personal
- * personal field} instead.
+ * Reads twin data for a case step whose model states a purpose. This is the only way that personal readings leave the
+ * twin, and the engine records the access with the values. A missing attribute or an untrusted reading yields null.
  *
- * @param current refuses while this node is behind: the step is done later then
+ * <p>A model that does not need the value requests {@code energyQuality} instead of {@code energy}, and gets the name
+ * of the latest reading's {@link Quality}. Variables are stored in plaintext, so for a household device either result
+ * becomes a {@linkplain Dispatch.Personal personal field}.
+ *
+ * @param current throws while this node is behind, in which case the job is retried later
  */
 public record ReadTheTwin(Supplier<Mirror> current) implements Topic {
 
@@ -62,7 +63,7 @@ public record ReadTheTwin(Supplier<Mirror> current) implements Topic {
         return Optional.of(reading.value()).filter(any -> reading.quality() == Quality.TRUSTED);
     }
 
-    /** Those that were rejected since are in the history only. Nothing is told of one that was erased. */
+    /** Returns the latest quality from the history, which also has rejected readings. Empty for an erased reading. */
     private static Optional<Object> quality(Reading shown, Mirror mirror) {
         return mirror.readings(shown.device(), shown.attribute(), shown.at(), Instant.MAX, MOST_REJECTED).stream()
                 .max(Comparator.comparingLong(Reading::sequence))
@@ -76,7 +77,7 @@ public record ReadTheTwin(Supplier<Mirror> current) implements Topic {
                 : value.toString();
     }
 
-    /** What fits into a variable: a plain value, or the first entity that it points to. */
+    /** Returns a value that fits in a variable: a scalar, or the first target of a relationship. */
     private static Optional<Object> described(Entity entity, String attribute) {
         return entity.value(attribute)
                 .filter(value -> value instanceof String || value instanceof Number || value instanceof Boolean)

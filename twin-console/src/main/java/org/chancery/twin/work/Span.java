@@ -11,7 +11,7 @@ import org.chancery.twin.Mirror;
 import org.chancery.twin.Quality;
 import org.chancery.twin.Reading;
 
-/** A stretch of the city's time, from inclusive until exclusive, and what was read in it. */
+/** A range {@code [from, until)} of the twin's time, with queries for its readings. */
 record Span(Instant from, Instant until) {
 
     private static final int MOST = 100_000;
@@ -20,7 +20,7 @@ record Span(Instant from, Instant until) {
         return new Span(end.minus(length), end);
     }
 
-    /** With what is read at this very moment. */
+    /** Returns the most recent range, including the current instant. */
     static Span last(Duration length, Clock clock) {
         return before(clock.instant().plusMillis(1), length);
     }
@@ -39,7 +39,7 @@ record Span(Instant from, Instant until) {
                 .filter(reading -> reading.number().isPresent());
     }
 
-    /** Of trusted readings alone; empty if there is none. */
+    /** Returns the mean of the trusted readings; empty if there are none. */
     OptionalDouble mean(Mirror mirror, Entity device, String attribute) {
         return trustedNumbers(mirror, device, attribute)
                 .mapToDouble(reading -> reading.number().orElseThrow())

@@ -11,7 +11,10 @@ import org.chancery.engine.Dispatch.Job;
 import org.chancery.twin.Entity;
 import org.chancery.twin.State;
 
-/** A job as the city's topics read it. What is missing they cannot guess: the job fails and says what. */
+/**
+ * Typed access to a job's variables and properties. A missing required value fails the job with a message that names
+ * it.
+ */
 record Step(Job job) {
 
     String caseNumber() {
@@ -27,7 +30,7 @@ record Step(Job job) {
                 .orElseThrow(() -> new IllegalStateException("the subject of this case does not exist in the twin"));
     }
 
-    /** Empty text if the case has no such variable. */
+    /** Returns a variable as a string, which is empty if the variable is missing. */
     String text(String variable) {
         return Objects.toString(job.variables().get(variable), "");
     }
@@ -48,18 +51,18 @@ record Step(Job job) {
                 .orElseThrow(() -> new IllegalStateException(job.element() + " lacks the property " + name));
     }
 
-    /** A property in ISO 8601, such as {@code PT5M}. */
+    /** Parses an ISO 8601 duration property, such as {@code PT5M}. */
     Duration duration(String property) {
         return Duration.parse(property(property));
     }
 
-    /** A variable holds one text for readers of both languages. */
+    /** Returns the name in both languages, since one variable serves all readers. */
     static String nameOf(Entity entity) {
         String name = Stream.of("zh-CN", "en").map(entity::name).distinct().collect(Collectors.joining(" / "));
         return name.substring(0, Math.min(name.length(), 200));
     }
 
-    /** To one decimal, so that the number which is decided on is the one that people read. */
+    /** Rounds to one decimal, so that decisions use the same number that users see. */
     static double rounded(double value) {
         return Math.round(value * 10) / 10.0;
     }

@@ -3,14 +3,14 @@ package org.chancery.twin.work;
 import java.util.Map;
 import org.chancery.engine.Dispatch.Job;
 
-/** One kind of work that the twin does for cases. It may wait, and may be asked for the same job again. */
+/** Handles one external task topic for the twin. It may block, and may receive the same job again. */
 public interface Topic {
 
-    /** As models name it. */
+    /** Returns the topic name used in models. */
     String name();
 
     /**
-     * Called on a thread of its own. What it throws makes the job fail, with the exception's message.
+     * Handles a job on its own thread. An exception fails the job with the exception's message.
      *
      * @return the variables to set
      */

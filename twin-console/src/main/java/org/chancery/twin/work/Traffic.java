@@ -13,12 +13,12 @@ import org.chancery.twin.Entity;
 import org.chancery.twin.Mirror;
 import org.chancery.twin.Terms;
 
-/** What the trusted readings of a corridor's detectors say. */
+/** Computes a corridor's traffic metrics from its detectors' trusted readings. */
 record Traffic(Mirror mirror, Holds holds, Orders orders, Plans plans, Clock clock) {
 
     /**
-     * Of each quantity the mean at the worst entry. {@code demand} is the flow in per cent of that before the case's
-     * first order, when the jam had the normal programme carry all that it could.
+     * Reads the mean of each metric at the worst entry. {@code demand} is the flow as a percentage of the flow before
+     * the case's first command, when the normal programme was saturated.
      */
     Map<String, Object> read(Step step) {
         Entity corridor = step.subjectIn(mirror.now());
@@ -39,7 +39,7 @@ record Traffic(Mirror mirror, Holds holds, Orders orders, Plans plans, Clock clo
                         Duration.between(since(step, ordered), clock.instant()).toMinutes());
     }
 
-    /** A case that found its plan in force already counts from its own beginning. */
+    /** Returns when the plan took effect, or the case's start if the plan was already active. */
     private Instant since(Step step, Optional<Span> ordered) {
         return ordered.map(Span::until)
                 .or(() -> holds.started(step.caseNumber()))
@@ -47,8 +47,9 @@ record Traffic(Mirror mirror, Holds holds, Orders orders, Plans plans, Clock clo
     }
 
     /**
-     * Seconds of a trip from end to end, as the mean of the directions: before the case's first order, and from its last
-     * for as long as the rush lasted. Only roads with trusted readings at both times count; without any, nothing is told.
+     * Measures the end-to-end travel time in seconds, averaged over the directions. Compares the time before the case's
+     * first command with the time from its last command to the end of the rush. Only roads with trusted readings in
+     * both periods count; if there are none, the result is empty.
      */
     Map<String, Object> effect(Step step) {
         Optional<Span> ordered = orders.spanOf(step);
@@ -71,8 +72,8 @@ record Traffic(Mirror mirror, Holds holds, Orders orders, Plans plans, Clock clo
     }
 
     /**
-     * Until an entry last had {@code rushPerCent} of the jam's flow or of its occupancy. The empty road after the rush is
-     * no merit of a plan; a road that the plan has brought to a stand has little flow too, and does count.
+     * Returns the period until an entry last reached {@code rushPerCent} of the jam's flow or occupancy. An empty road
+     * after the rush is not credited to the plan, but a gridlock, which also has little flow, does count.
      */
     private Optional<Span> rush(Step step, Span jam, Instant from) {
         List<Entity> entries = detectors(step).filter(Traffic::isEntry).toList();

@@ -24,21 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the twin's external tasks and does each on a thread of its own. What a dead node held the next leader takes once
- * its lock has run out; so a job may be done again, and topics make that harmless.
+ * Fetches the twin's external tasks and runs each on its own thread. The next leader takes over a dead node's jobs when
+ * their locks expire, so handlers must be idempotent.
  */
 public final class Worker implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Worker.class);
 
-    /** In the engine's time. One that outlasts it is merely taken again, and not begun twice. */
+    /** In engine time. A job that runs longer is fetched again, but not started twice. */
     private static final Duration LOCK = Duration.ofSeconds(30);
-    /** Attempts that are due again, and a new leader, announce themselves by no change. */
+    /** Polling is needed because due retries and leader changes raise no change event. */
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
-    /** So that a busy office, whose every change wakes this, pays for few questions. */
+    /** Limits queries on a busy engine, where every change wakes this worker. */
     private static final Duration REST = Duration.ofMillis(50);
 
-    /** At closing, for topics that are in the database or the journal to come out of it. */
+    /** The time for handlers to finish database or journal calls on shutdown. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private static final int AT_ONCE = 64;
@@ -48,10 +48,10 @@ public final class Worker implements AutoCloseable {
     private final Map<String, Topic> topics;
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
     private final Semaphore news = new Semaphore(0);
-    /** These speak to the engine, and are never interrupted: its database's file would be closed for everybody. */
+    /** Calls the engine. Never interrupted, because that would close the shared database file. */
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("twin-work-", 0).factory());
-    /** These may wait for the city without end. */
+    /** Runs handlers, which may block indefinitely. */
     private final ExecutorService waiting = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("twin-topic-", 0).factory());
 
@@ -59,7 +59,7 @@ public final class Worker implements AutoCloseable {
 
     private volatile boolean closed;
 
-    /** Of the thread that takes work: what the log has been told since it last could. */
+    /** The last error logged since a successful fetch. Confined to the polling thread. */
     private String complained = "";
 
     public Worker(Engine engine, Journal journal, List<Topic> topics) {
@@ -85,9 +85,9 @@ public final class Worker implements AutoCloseable {
 
     private void take() {
         try {
-            // Reading needs no journal to write to, and may be for a shard that this node leads alone.
+            // Reads need no writable journal, and may be for a shard that only this node leads.
             Set<String> offered = journal.isWritable() ? topics.keySet() : Set.of(Dispatch.READ);
-            // Before the question: its answer may name one whose lock had run out, and which is finished by now.
+            // Copied before fetching: the result may include a job whose lock expired but which has since finished.
             Set<String> busy = Set.copyOf(underWay);
             int room = closed ? 0 : AT_ONCE - busy.size();
             for (Job job : room > 0 ? dispatch.take(offered, LOCK, room) : List.<Job>of()) {
@@ -130,12 +130,15 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** No fault of the job's, so it uses up none of its attempts. */
+    /** Returns whether a failure is unrelated to the job, and so must not use up a retry. */
     private static boolean isPassing(RuntimeException failure) {
         return failure instanceof NoQuorum || failure instanceof NotCurrent || failure instanceof UnknownOutcome;
     }
 
-    /** The reason stays in the engine's tables, and what a database says quotes values. */
+    /**
+     * Fails the job. Engine errors are reduced to their code, because the reason is persisted and database messages
+     * quote values.
+     */
     private void giveUp(Job job, RuntimeException failure) {
         LOG.warn("The twin failed to execute {} of case {}", job.element(), job.caseNumber(), failure);
         try {

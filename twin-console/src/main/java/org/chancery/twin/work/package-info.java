@@ -1,2 +1,2 @@
-/** What the twin does for cases: each {@link org.chancery.twin.work.Topic} is one kind of external task. */
+/** The twin's workers. Each {@link org.chancery.twin.work.Topic} handles one kind of external task. */
 package org.chancery.twin.work;

@@ -214,7 +214,7 @@ class AccessTest {
         return new PasswordCheck(accounts, encoder, new LoginThrottle(clock), true, patience);
     }
 
-    /** An encoder to which every password is wrong. */
+    /** Returns an encoder that rejects every password. */
     private static PasswordEncoder matching(Callable<Integer> seen) {
         return new PasswordEncoder() {
             @Override

@@ -33,7 +33,7 @@ import org.springframework.mock.web.MockHttpSession;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 
-/** Browsers before two nodes of one group, with a clock that is set by hand. */
+/** Simulates browser requests to two nodes of one group, with a manually set clock. */
 abstract class AtTwoNodes {
 
     static final Duration LIFETIME = Duration.ofMinutes(30);
@@ -48,7 +48,7 @@ abstract class AtTwoNodes {
     private final Map<String, UnaryOperator<byte[]>> answerers = new ConcurrentHashMap<>();
     final List<String> waited = new ArrayList<>();
 
-    /** What only the group can read. */
+    /** An in-memory replacement for encryption with the group key. */
     static final class Sealed implements GroupCipher {
         final Map<String, byte[]> parts = new HashMap<>();
         final Set<String> old = new HashSet<>();
@@ -82,7 +82,7 @@ abstract class AtTwoNodes {
         }
     }
 
-    /** The line of one node to the other one. */
+    /** The connection from one node to the other. */
     private static final class Line extends TrialLine {
         private final CompletableFuture<Void> told;
 
@@ -143,7 +143,7 @@ abstract class AtTwoNodes {
         SecurityContextHolder.clearContext();
     }
 
-    /** One request, and what the browser then has. */
+    /** Sends one request and returns the response. */
     static MockHttpServletResponse ask(
             LastingLogin node, String method, String kind, MockHttpSession session, Cookie... cookies)
             throws Exception {

@@ -19,7 +19,7 @@ import org.springframework.mock.web.MockHttpSession;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.web.authentication.session.SessionAuthenticationException;
 
-/** How a log-in ends, and that it does at every node. */
+/** Tests the ways a login ends, and that it ends on every node. */
 class EndedLoginsTest extends AtTwoNodes {
 
     @Test
@@ -29,7 +29,7 @@ class EndedLoginsTest extends AtTwoNodes {
         MockHttpSession session = new MockHttpSession();
         Cookie first = signedIn(node, liu, session);
         signIn(liu);
-        assertThat(ticket(ask(node, "POST", "uidl", session, first))).isNull(); // once a minute is enough
+        assertThat(ticket(ask(node, "POST", "uidl", session, first))).isNull(); // renewed at most once a minute
         now = now.plus(Duration.ofMinutes(20));
         assertThat(ticket(ask(node, "POST", "heartbeat", session, first))).isNull();
         assertThat(ticket(ask(node, "GET", "push", session, first))).isNull();
@@ -60,7 +60,7 @@ class EndedLoginsTest extends AtTwoNodes {
 
         assertThat(whoIsIn(second, ticket)).isEmpty();
         assertThat(whoIsIn(first, ticket)).isEmpty();
-        signIn(liu); // as the session that the first node still has says
+        signIn(liu); // as restored from the session that the first node still holds
         ask(first, "POST", "uidl", left);
         assertThat(left.isInvalid()).isTrue();
         assertThat(SignedIn.find()).isEmpty();
@@ -123,7 +123,7 @@ class EndedLoginsTest extends AtTwoNodes {
         LastingLogin cutOff = node("voter-1", accounts(liu), false);
         MockHttpSession stolen = new MockHttpSession();
         signedIn(cutOff, liu, stolen);
-        journal.ended(open.get("voter-1").of("p-liu").getFirst(), Outcome.ENDED); // as another node does
+        journal.ended(open.get("voter-1").of("p-liu").getFirst(), Outcome.ENDED); // as another node would
         journal.round(false);
 
         now = now.plusSeconds(61);

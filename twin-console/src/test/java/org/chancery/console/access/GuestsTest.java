@@ -15,7 +15,7 @@ import org.chancery.engine.Actor.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the claims of a provider make of somebody. */
+/** Tests the mapping of identity provider claims to accounts. */
 class GuestsTest {
 
     private static final String ISSUER = "https://id.example.org/realms/city";
@@ -66,7 +66,7 @@ class GuestsTest {
         assertThat(guests.account("s", clerkOf("/amr")).orElseThrow().roles()).containsExactly(Role.CLERK);
     }
 
-    /** Cases belong to it: whoever changes how it is made takes them from their people. */
+    /** Cases belong to the pseudonym, so changing its derivation would detach users from their cases. */
     @Test
     void thePseudonymFollowsFromIssuerAndSubjectAlone() {
         Account guest = guests(CITIZENS)

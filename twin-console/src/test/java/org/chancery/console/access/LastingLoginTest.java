@@ -14,7 +14,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockHttpSession;
 
-/** Whom a ticket lets in when their node has died. */
+/** Tests which users a login ticket authenticates after their node has failed. */
 class LastingLoginTest extends AtTwoNodes {
 
     @Test
@@ -35,7 +35,7 @@ class LastingLoginTest extends AtTwoNodes {
         assertThat(waited).containsExactly("voter-2");
     }
 
-    /** A node that was removed, or whoever has its disk, could still make log-ins under the key of before. */
+    /** A removed node, or anyone with its disk, could still forge logins with the old key. */
     @Test
     void aTicketOfBeforeTheGroupsKeyWasRenewedLetsNobodyIn() throws Exception {
         Account liu = liu("hash", false);
@@ -79,7 +79,7 @@ class LastingLoginTest extends AtTwoNodes {
         assertThat(whoIsIn(node("voter-2", accounts(liu), false), new Cookie(LastingLogin.TICKET, "!")))
                 .isEmpty();
 
-        // an account without its mark, as old files have it: the published password let it in in the demo alone
+        // an account without the demo flag, as in old files: its public password is valid only in the demo
         Cookie demo = signedIn(node("voter-1", accounts(liu), true), liu, new MockHttpSession());
         assertThat(whoIsIn(node("voter-2", accounts(liu), true), demo)).contains("liu");
         assertThat(whoIsIn(node("voter-2", accounts(liu), false), demo)).isEmpty();
@@ -102,7 +102,7 @@ class LastingLoginTest extends AtTwoNodes {
         Account liu = liu("hash", false);
         Account zhao = new Account("zhao", "other", "p-zhao", Map.of(), "tax", Set.of(), Set.of(), false);
         LastingLogin node = node("voter-1", accounts(liu, zhao), false);
-        MockHttpSession session = new MockHttpSession(); // whose id changes at log-in, not what it holds
+        MockHttpSession session = new MockHttpSession(); // login changes its id but not its contents
         signedIn(node, liu, session);
         assertThat(whoIsIn(node, signedIn(node, zhao, session))).contains("zhao");
     }

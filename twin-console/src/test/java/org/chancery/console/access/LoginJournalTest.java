@@ -14,7 +14,7 @@ import org.chancery.engine.Logins.Report;
 import org.chancery.engine.Logins.Way;
 import org.junit.jupiter.api.Test;
 
-/** What strangers, and a ledger without a quorum, can do to the audit of log-ins. */
+/** Tests the login audit under floods of anonymous requests and loss of quorum. */
 class LoginJournalTest {
 
     private final List<Report> told = new ArrayList<>();

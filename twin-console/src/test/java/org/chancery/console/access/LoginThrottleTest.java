@@ -75,7 +75,7 @@ class LoginThrottleTest {
         now = now.plus(block.left()).plusMillis(1);
         assertThat(throttle.admit("tax", "192.0.2.1")).isEmpty();
         assertThat(scope("tax", "192.0.2.1")).contains(Scope.HERE);
-        now = now.minus(Duration.ofDays(1)); // somebody put the clock back
+        now = now.minus(Duration.ofDays(1)); // the clock was set back
         assertThat(scope("tax", "192.0.2.1")).isEmpty();
     }
 

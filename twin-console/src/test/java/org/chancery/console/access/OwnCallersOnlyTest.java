@@ -109,7 +109,7 @@ class OwnCallersOnlyTest {
         return answer(request).getStatus();
     }
 
-    /** The filter's answer; the chain behind it must have been reached just if that is 200. */
+    /** Returns the filter's response, asserting that the chain was invoked exactly when the status is 200. */
     private MockHttpServletResponse answer(MockHttpServletRequest request) throws Exception {
         MockHttpServletResponse response = new MockHttpServletResponse();
         MockFilterChain chain = new MockFilterChain();

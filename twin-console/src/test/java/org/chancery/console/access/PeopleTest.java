@@ -21,7 +21,7 @@ class PeopleTest {
     @TempDir
     private Path folder;
 
-    /** From the moment of the erasure on, before the name goes out of the account too. */
+    /** Applies immediately on erasure, before the name is removed from the account. */
     @Test
     void whoWasErasedHasNoNameAnyMore() throws IOException {
         Files.writeString(folder.resolve("accounts.json"), ACCOUNT);
@@ -35,7 +35,7 @@ class PeopleTest {
         assertThat(people.unnamed("p-1")).isEqualTo("person.erased");
     }
 
-    /** What an operator wrote into the file since the start stays as it is. */
+    /** Edits that an operator made to the file since startup are preserved. */
     @Test
     void theNamesOfWhoWasErasedGoOutOfTheFile() throws IOException {
         Path file = folder.resolve("accounts.json");

@@ -36,7 +36,10 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Somebody at a counter edits the address that leads to a real provider, which still knows the last person. */
+/**
+ * A user at a shared computer edits the authorisation URL of a real provider that still has the previous user's
+ * session.
+ */
 @Requires(Tool.NODE)
 @Tag(Suite.INTEROP)
 class ProviderLoginIT {
@@ -49,7 +52,7 @@ class ProviderLoginIT {
     private volatile Instant now = Instant.parse("2026-12-18T01:00:00Z");
     private final Clock clock = ((InstantSource) () -> now).withZone(ZoneOffset.UTC);
 
-    /** The provider's, by name; the browser keeps them when somebody signs out here. */
+    /** The provider's cookies, by name; the browser keeps them after a local logout. */
     private final Map<String, String> cookies = new HashMap<>();
 
     @AfterEach
@@ -69,7 +72,7 @@ class ProviderLoginIT {
             UnaryOperator<String> unasked = address -> address.replaceAll("&(prompt|max_age)=[^&]*", "");
             assertThat(visit(door, unasked, Duration.ZERO)).isEqualTo(REFUSED);
 
-            Thread.sleep(ProviderLogin.INEXACT.plusSeconds(1)); // the provider's clock is not ours to set
+            Thread.sleep(ProviderLogin.INEXACT.plusSeconds(1)); // the provider's clock cannot be controlled
             assertThat(visit(door, address -> unasked.apply(address) + "&max_age=86400", Duration.ZERO))
                     .isEqualTo(REFUSED);
 
@@ -79,7 +82,7 @@ class ProviderLoginIT {
         }
     }
 
-    /** Or she could check by one way and approve by the other. */
+    /** Otherwise one user could review with one login method and approve with the other. */
     private void isOnePersonByEitherWay(String issuer) throws Exception {
         String file = """
                 [{"username": "a.tursun", "passwordHash": "hash", "personId": "p-tursun", "names": {},
@@ -116,7 +119,7 @@ class ProviderLoginIT {
         return new ProviderLogin(settings, tickets.identities(), lasting, journal, clock);
     }
 
-    /** @return where the browser is sent in the end */
+    /** @return the final redirect URL */
     private String visit(ProviderLogin door, UnaryOperator<String> edit, Duration stay) throws Exception {
         MockHttpServletRequest there = new MockHttpServletRequest("GET", ProviderLogin.THERE);
         URI returned = atTheProvider(URI.create(edit.apply(sentTo(door, there))));

@@ -15,7 +15,7 @@ import org.springframework.mock.web.MockHttpServletResponse;
 
 class ShownEntriesTest {
 
-    /** One more each time that somebody looks. */
+    /** Incremented on every read. */
     private final AtomicLong replayed = new AtomicLong();
 
     private final MockFilterChain behind = new MockFilterChain();

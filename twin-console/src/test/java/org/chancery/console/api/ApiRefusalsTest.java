@@ -30,7 +30,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
-/** What somebody who asks for a receipt is told when the ledger or the engine cannot give it. */
+/** Tests the error responses to a receipt request that the ledger or engine cannot serve. */
 class ApiRefusalsTest {
 
     private RuntimeException thrown;
@@ -140,7 +140,7 @@ class ApiRefusalsTest {
         return answer.getContentAsString(StandardCharsets.UTF_8);
     }
 
-    /** Answers one method and throws at every other. */
+    /** Stubs one method; all others throw. */
     private <T> T stub(Class<T> face, String method, Object answer) {
         return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, (proxy, called, args) -> {
             if (called.getName().equals(method)) {

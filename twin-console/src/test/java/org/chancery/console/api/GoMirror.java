@@ -11,18 +11,18 @@ import java.util.concurrent.TimeUnit;
 import org.chancery.testkit.GoCommand;
 
 /**
- * The Go program that mirrors a log ({@code src/test/go/mirror}); it knows golang.org/x/mod only, from the Debian
- * packages golang and golang-golang-x-mod-dev, which {@code .ci/run} installs.
+ * Runs the Go program that mirrors a log ({@code src/test/go/mirror}). It depends only on golang.org/x/mod, from the
+ * Debian packages golang and golang-golang-x-mod-dev, which {@code .ci/run} installs.
  */
 public record GoMirror(Path program) {
 
     private static final Path SOURCE = Path.of("src/test/go/mirror/main.go").toAbsolutePath();
     private static final long PATIENCE_MINUTES = 5;
 
-    /** Its exit status and all it said. */
+    /** The exit status and full output. */
     public record Outcome(int status, String said) {}
 
-    /** Compiles it, without asking any network. */
+    /** Compiles the program offline. */
     public static GoMirror build(Path folder) throws IOException, InterruptedException {
         Path program = folder.resolve("stranger");
         Outcome built = run(GoCommand.of("build", "-o", program.toString(), SOURCE.toString()));
@@ -31,10 +31,11 @@ public record GoMirror(Path program) {
     }
 
     /**
-     * Mirrors a log into a folder, and holds it to what the folder has of it already.
+     * Mirrors a log into a directory and checks its consistency with any earlier copy there.
      *
-     * @param leaves how many random leaves to prove, {@code sizes} how many older sizes to compare
-     * @param witnesses verifier keys of those that all have to cosign
+     * @param leaves the number of random leaves to prove
+     * @param sizes the number of older tree sizes to compare
+     * @param witnesses verifier keys of the witnesses that must all cosign
      */
     public Outcome mirror(
             String address, String logKey, Path folder, long seed, int leaves, int sizes, List<String> witnesses)

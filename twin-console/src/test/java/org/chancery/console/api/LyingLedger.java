@@ -7,13 +7,13 @@ import java.lang.reflect.Proxy;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Ledger;
 
-/** A sound ledger, of which a server shows strangers something else. */
+/** Wraps an intact ledger and serves altered data to clients. */
 final class LyingLedger implements InvocationHandler {
 
     private final Ledger sound;
     private volatile Lie lie = new Lie() {};
 
-    /** What is shown in the place of the truth; the truth, where a lie does not say otherwise. */
+    /** Replaces the data served; by default, returns it unchanged. */
     interface Lie {
         default byte[] tile(int level, long index, int width, byte[] truth) {
             return truth;

@@ -43,8 +43,8 @@ import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
 /**
- * A stranger mirrors a log that three voters write and two witnesses cosign, over HTTP, while it grows; and refuses
- * whatever a server shows in the place of the truth.
+ * A third party mirrors a growing log over HTTP, written by three voters and cosigned by two witnesses, and rejects any
+ * tampered data.
  */
 @Requires(Tool.GO)
 @Tag(Suite.INTEROP)
@@ -52,7 +52,7 @@ class MirroredLogIT {
 
     private static final String ORIGIN = "chancery.test/mirrored";
 
-    /** More than 65,536, so that there is a full tile of hashes above the lowest. */
+    /** More than 65,536, so that level 1 has a full tile. */
     private static final int LEAVES = 66_100;
 
     private static final int PROVEN = 1_000;
@@ -77,7 +77,7 @@ class MirroredLogIT {
     static void serve() throws Exception {
         go = GoMirror.build(temp);
         QuorumConfig config = QuorumConfig.singleMachine(ORIGIN, temp.resolve("data"));
-        Quorum.start(config).close(); // makes the keys
+        Quorum.start(config).close(); // creates the keys
         fillStores();
         quorum = Quorum.start(config);
         server = new LyingLedger(quorum.ledger());
@@ -85,7 +85,7 @@ class MirroredLogIT {
         growth = Thread.ofPlatform().daemon().start(MirroredLogIT::grow);
     }
 
-    /** As voters do that copy a long log from a peer; to append as much through the group would take a minute. */
+    /** Writes directly to the stores, like a voter copying from a peer; appending through Raft would take a minute. */
     private static void fillStores() throws IOException {
         Random content = new Random(seed);
         try (LogStore store = LogStore.open(store("voter-1"))) {
@@ -137,7 +137,7 @@ class MirroredLogIT {
         address = "http://127.0.0.1:" + tomcat.getConnector().getLocalPort();
     }
 
-    /** The log grows all the time, slowly enough for a stranger to keep up. */
+    /** Appends continuously, slowly enough for the mirror to keep up. */
     private static void grow() {
         Ledger ledger = quorum.ledger();
         while (growing) {
@@ -194,7 +194,7 @@ class MirroredLogIT {
             });
         }
         int bundle = random.nextInt(LEAVES / 256);
-        // in an entry the root tells, in the length of one the bundle does not hold what it says
+        // a flip in an entry changes the root; a flip in a length makes the bundle malformed
         refused("entries", new LyingLedger.Lie() {
             @Override
             public byte[] entries(long index, int width, byte[] truth) {
@@ -220,7 +220,7 @@ class MirroredLogIT {
         refused("checkpoint: invalid signature for key", new LyingLedger.Lie() {
             @Override
             public Checkpoint published(Checkpoint truth) {
-                // the last line is a witness's: its signature is made another
+                // corrupt the last line, which is a witness's signature
                 int at = truth.note().length() - 20;
                 char wrong = truth.note().charAt(at) == 'A' ? 'B' : 'A';
                 return with(
@@ -230,7 +230,9 @@ class MirroredLogIT {
         });
     }
 
-    /** Sound in itself and signed by the log's own key; only who remembers what was shown before can tell. */
+    /**
+     * Both are self-consistent and signed by the log's key; only a client with an earlier checkpoint can detect them.
+     */
     @Test
     void aSecondLogUnderTheSameNameAndAnOlderStateAreRefused() throws Exception {
         Path kept = temp.resolve("kept");

@@ -16,7 +16,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The description of the addresses for programs, made from the real controllers. */
+/** Tests the OpenAPI document generated from the real controllers. */
 class OpenApiTest {
 
     private static JsonNode document;
@@ -26,7 +26,7 @@ class OpenApiTest {
         try (GenericApplicationContext context = new GenericApplicationContext()) {
             ClassPathBeanDefinitionScanner controllers = new ClassPathBeanDefinitionScanner(context, false);
             controllers.addIncludeFilter(new AnnotationTypeFilter(RestController.class));
-            controllers.getBeanDefinitionDefaults().setLazyInit(true); // their addresses are wanted, not their work
+            controllers.getBeanDefinitionDefaults().setLazyInit(true); // only the request mappings are needed
             controllers.scan("org.chancery.console");
             context.registerBean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
             context.refresh();

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
-/** A side ledger over HTTP: a stranger's tool mirrors it like any other log, and any of its records comes with its proof. */
+/** Tests a side ledger over HTTP: a third-party tool mirrors it like any other log, and every record has a proof. */
 @Tag(Suite.CLUSTER)
 class SideLogsIT {
 
@@ -95,7 +95,7 @@ class SideLogsIT {
         }
     }
 
-    /** The lead may move, above all in a group that has just begun. Entries that stand make no second leaf. */
+    /** Retries, since leadership may move, especially in a new group. Committed entries are deduplicated. */
     private void append(Ledger ledger, Entry... entries) {
         await("a leader to take them", () -> {
             try {
@@ -108,7 +108,7 @@ class SideLogsIT {
         });
     }
 
-    /** Once most voters can begin one, which they say themselves. */
+    /** Waits until a majority of voters report that they can start a side ledger. */
     private static Map<String, Object> told(Ledger ledger) {
         AtomicReference<Map<String, Object>> told = new AtomicReference<>();
         await("most voters to be ready for it", () -> {
@@ -162,7 +162,7 @@ class SideLogsIT {
         String key = get("/log.vkey").body().strip();
         AtomicBoolean mirroring = new AtomicBoolean(true);
         Thread growth = Thread.startVirtualThread(
-                () -> { // the mirror wants to see the log go on
+                () -> { // the mirror expects the log to grow
                     while (mirroring.get()) {
                         append(readings, record("{\"meter\":0}"));
                         LockSupport.parkNanos(50_000_000);

@@ -47,7 +47,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.context.support.GenericWebApplicationContext;
 import org.springframework.web.servlet.config.annotation.EnableWebMvc;
 
-/** A stranger asks for receipt after receipt: three at once, then one every ten seconds, as the operator set it. */
+/** An anonymous client requests receipts under a configured limit: a burst of three, then one every ten seconds. */
 class StrangersLimitTest {
 
     private static final PasswordEncoder ENCODER = new Argon2PasswordEncoder(16, 32, 1, 1024, 1);

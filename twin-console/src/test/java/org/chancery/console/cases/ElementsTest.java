@@ -37,7 +37,7 @@ class ElementsTest {
         assertThat("p all clock clockBegins clockEnds".split(" ")).noneMatch(ELEMENTS::tellsEnd);
         assertThat(ELEMENTS.tellsBeginning("work")).isTrue();
         assertThat(ELEMENTS.tellsBeginning("issue")).isFalse();
-        assertThat(ELEMENTS.tellsBeginning("tooLate")).isFalse(); // a clock that runs has not run out
+        assertThat(ELEMENTS.tellsBeginning("tooLate")).isFalse(); // a running timer has not expired yet
         assertThat(ELEMENTS.tellsCancelling("tooLate")).isFalse();
     }
 

@@ -35,7 +35,7 @@ class StepWordsTest {
                 .contains("decision.rules = name-taken-first", "decision.model = sha");
     }
 
-    /** Not told is not the same as none: a department is not shown a row from which a withheld fact follows. */
+    /** A withheld rule differs from no rule: a department is not shown a row that would reveal a withheld fact. */
     @Test
     void aRuleThatIsWithheldIsNotSaidToBeNone() {
         Cases.Step withheld = step("decision", Map.of("decision", Map.of("key", "est-completeness", "model", "sha")));
@@ -89,7 +89,7 @@ class StepWordsTest {
                 (key, parameters) -> texts.getTranslation(key, locale, parameters));
     }
 
-    /** An engine that knows one decision model and no texts. */
+    /** Returns a stub engine with one decision model and no texts. */
     private static Engine engine() {
         Models models = face(Models.class, Map.of("texts", Map.of(), "byHash", Optional.of(decision())));
         return face(Engine.class, Map.of("models", models));

@@ -33,7 +33,7 @@ import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Polygon;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
-/** What the map is told of a city. */
+/** Tests the city data supplied to the map. */
 class SurveyTest {
 
     private static final Instant NOW = Instant.parse("2026-11-23T09:00:00Z");

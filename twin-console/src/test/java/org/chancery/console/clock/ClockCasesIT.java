@@ -57,7 +57,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The forty cases, lived through by one office in the order of time; then each who counts is held to the hand's dates. */
+/**
+ * Plays forty cases chronologically on one node, then checks each component that computes deadlines against
+ * hand-calculated dates.
+ */
 @KeepInFastTier("the legal clock: rules, engine, console, verifier and witnesses agree on forty cases")
 class ClockCasesIT {
 
@@ -69,7 +72,7 @@ class ClockCasesIT {
     private static final int CHEATED = 0;
     private static final SetClock CLOCK = new SetClock(Instant.parse("2025-01-20T00:00:00Z"));
     private static final Map<Integer, String> NUMBERS = new HashMap<>();
-    /** How each case stood for its applicant when the script looks at it. */
+    /** Each case's clock status as its applicant saw it at the scripted time. */
     private static final Map<Integer, Standing> SEEN = new HashMap<>();
 
     @TempDir
@@ -285,7 +288,7 @@ class ClockCasesIT {
                 .hasSize(15);
     }
 
-    /** @param telling what the witnesses are told in the place of each record */
+    /** @param telling transforms each record before the checker reads it */
     private static List<Judgement> judged(UnaryOperator<String> telling) {
         Judge judge = engine.judge();
         List<Judgement> found = new ArrayList<>();
@@ -303,7 +306,7 @@ class ClockCasesIT {
         return Files.writeString(data.resolve("case-" + id + ".html"), html);
     }
 
-    /** What the case's page, opened from a disk, says of the clock. */
+    /** Returns the deadline check shown by the case page when opened from disk. */
     private static String recounted(int id) throws IOException {
         if (browser == null) { // opened on first use, because the tests in the fast tier need no browser
             browser = new StrangersBrowser();
@@ -313,7 +316,7 @@ class ClockCasesIT {
         return stranger.locator(".recount").innerText().replaceAll("\\s+", " ");
     }
 
-    /** What {@code ./chancery verify} says of the case's page. */
+    /** Returns the output of {@code ./chancery verify} for the case page. */
     private static String verified(int id) throws IOException {
         Path keys = data.resolve("log.vkey");
         Path page = page(id);

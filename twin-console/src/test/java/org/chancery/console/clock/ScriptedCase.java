@@ -18,18 +18,18 @@ import org.chancery.engine.Limits.Days;
 import org.chancery.rules.LegalClock;
 
 /**
- * One of the cases of {@code forty-cases.txt}.
+ * A case from {@code forty-cases.txt}.
  *
- * @param promised a day as it is written there
+ * @param promised a date in that file's format
  */
 record ScriptedCase(int id, String title, Limits limits, List<Event> events, String promised, String statutory) {
 
     private static final Path FILE = Path.of("src/test/resources/clock/forty-cases.txt");
 
-    /** Refuses a day whose weekday is not the one written. */
+    /** Rejects a date whose weekday does not match. */
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE d MMMM yyyy", Locale.UK);
 
-    /** @param more what stands behind the verb */
+    /** @param more the text after the verb */
     record Event(int id, Instant at, String verb, String more) {
 
         Limits.Ground ground() {

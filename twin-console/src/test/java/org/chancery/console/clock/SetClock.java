@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** A clock that stands where it is set. */
+/** A clock that stays at the time it is set to. */
 public final class SetClock extends Clock {
 
     private volatile Instant now;

@@ -19,12 +19,12 @@ import org.chancery.engine.Work;
 import org.chancery.processes.LegalCounting;
 import org.chancery.rules.TestCalendar;
 
-/** A service of one task, whose limits the application chooses by a number. */
+/** A one-task service whose time limits are selected by a number in the application. */
 final class TimedService {
 
     static final String KEY = "timed";
 
-    /** Of this limit, and no other, the office takes a day more than it has. */
+    /** The only limit for which the calendar wrongly adds a day. */
     static final Days MISCOUNTED = Days.working(7);
 
     private static final String BPMN = """

@@ -24,7 +24,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 
-/** What it prints is left in {@code target/documentation}, to be looked at. */
+/** The generated manuals are saved in {@code target/documentation} for inspection. */
 class ManualTest {
 
     private static final Texts TEXTS = new Texts(List.of("org.chancery.console.messages"));

@@ -14,10 +14,10 @@ import org.w3c.dom.NodeList;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the standards demand of a log, as far as it can be said in short, and without their schemas. */
+/** Checks the standards' basic structural requirements for an event log, without their schemas. */
 final class LogStructure {
 
-    /** Each finds what must not be there. */
+    /** Each XPath expression matches a violation. */
     private static final List<String> XES = List.of(
             "/*[not(self::log) or not(@xes.version > 0) or not(extension)]",
             "/log/extension[preceding-sibling::*[not(self::extension)] or not(@name and @prefix and @uri)]",
@@ -71,7 +71,7 @@ final class LogStructure {
         log.findValuesAsString("time").forEach(Instant::parse);
     }
 
-    /** An array whose items all have these texts. */
+    /** Asserts that the member is an array whose items all have these string fields. */
     private static JsonNode each(JsonNode owner, String array, String... texts) {
         assertThat(owner.path(array).isArray()).as(array).isTrue();
         owner.path(array)

@@ -16,11 +16,11 @@ import org.xml.sax.SAXException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The standards' own schemas, which are not ours to keep. Put these into a folder, and name it with {@code
- * -Dchancery.schemas=FOLDER}:
+ * Validates against the official schemas, which cannot be bundled here. Download these into a directory and pass it
+ * with {@code -Dchancery.schemas=DIRECTORY}:
  *
  * <ul>
- *   <li>https://www.xes-standard.org/downloads/xes-ieee-1849-2016-April-15-2020.xsd, without its date
+ *   <li>https://www.xes-standard.org/downloads/xes-ieee-1849-2016-April-15-2020.xsd, saved without the date
  *   <li>https://www.ocel-standard.org/2.0/ocel20-schema-json.json
  *   <li>https://www.ocel-standard.org/2.0/ocel20-schema-xml.xsd
  * </ul>
@@ -29,7 +29,7 @@ public final class PublishedSchemas {
 
     private PublishedSchemas() {}
 
-    /** Its {@link LogStructure} always; against the schema too if a folder is named. */
+    /** Always applies {@link LogStructure}; also validates against the schema if a directory is configured. */
     public static void check(Format format, byte[] log) throws Exception {
         LogStructure.check(format, log);
         String folder = System.getProperty("chancery.schemas");

@@ -18,7 +18,7 @@ class CaseFormTest {
             {"id":"f","components":[{"type":"dynamiclist","path":"holders","components":[
               {"type":"textfield","key":"holder"}]}]}""";
 
-    /** A form without a page around it, whose words nobody reads. */
+    /** A form that is not attached to a page and needs no translations. */
     private static final class Untranslated extends CaseForm {
         private static final long serialVersionUID = 1;
 
@@ -34,7 +34,7 @@ class CaseFormTest {
         form.show(FORM, Map.of("holders", List.of(Map.of("holder", "李"))), Map.of(), false);
         List<Submission> received = new ArrayList<>();
         form.onSubmit(received::add);
-        // What form-js submits once the last entry was removed.
+        // The payload that form-js submits after the last entry is removed.
         ObjectNode detail = JsonMapper.builder().build().createObjectNode();
         detail.put("event.detail.data", "{}");
         detail.put("event.detail.problems", "[]");

@@ -10,7 +10,7 @@ import org.chancery.ledger.Judgement;
 import org.chancery.ledger.Lawfulness;
 import org.junit.jupiter.api.Test;
 
-/** What several witnesses found stands on the ledger page once: together or apart. */
+/** Findings from several witnesses appear once on the ledger page, as either agreed or disputed. */
 class ToldFindingsTest {
 
     private static final Judgement SKIPPED = new Judgement.Deviation("c", 5, "Approve", "it was skipped");
@@ -53,7 +53,7 @@ class ToldFindingsTest {
         assertThat(told.apart()).isEmpty();
     }
 
-    /** A list that was fetched has lost what no line may hold; it says the same. */
+    /** A fetched list has had its line breaks removed, but still counts as equal. */
     @Test
     void whatIsWrittenAlikeIsTheSame() {
         Judgement here = new Judgement.Deviation("c", 5, "Approve", "it was\nskipped");

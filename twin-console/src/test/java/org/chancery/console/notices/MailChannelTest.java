@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Against another hand's mail server, and against one that says what the test tells it to. */
+/** Tests against a third-party mail server and a scripted one. */
 class MailChannelTest {
 
     private static final String NUMBER = "EST-20261123-7F3K2Q";
@@ -115,7 +115,7 @@ class MailChannelTest {
                 .hasMessageContaining("unencrypted");
     }
 
-    /** @param reply to the line that begins so; without one the server hangs up there */
+    /** @param reply the reply to the line with this prefix; if absent, the server disconnects there */
     @ParameterizedTest
     @CsvSource({
         "MAIL, 530 sign in first, NOT_NOW",

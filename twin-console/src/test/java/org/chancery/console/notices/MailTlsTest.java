@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Against a server whose certificate the JVM trusts, for the name {@code localhost}, and that wants a password. */
+/** Tests against a server that requires a password and has a trusted certificate for {@code localhost}. */
 @Tag(Suite.INTEROP)
 class MailTlsTest {
 
@@ -43,7 +43,7 @@ class MailTlsTest {
     private static SSLContext before;
     private static SSLContext trusting;
 
-    /** What the server was told once nobody else could read it. */
+    /** The lines that the server received over TLS. */
     private final List<String> heard = new ArrayList<>();
 
     @BeforeAll
@@ -108,7 +108,7 @@ class MailTlsTest {
         }
     }
 
-    /** @return false if the client broke off */
+    /** @return false if the client aborted */
     private boolean serve(ServerSocket door, Security security) {
         try (Socket plain = door.accept()) {
             if (security == Security.STARTTLS) {

@@ -28,15 +28,15 @@ import org.chancery.ledger.WitnessStatus;
 import org.chancery.ledger.Witnesses;
 import org.junit.jupiter.api.Test;
 
-/** The figures that are 0 while all is well, of a node that says it is not. */
+/** Tests the metrics that are 0 on a healthy node, using a node that reports problems. */
 class MetricsTest {
 
-    /** When the first leaf was made; each further one came a minute later. */
+    /** The time of the first leaf; each further leaf is a minute later. */
     private static final Instant BEGUN = Instant.parse("2026-11-23T01:00:00Z");
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
-    /** A gauge does not keep it. */
+    /** Held in a field, because a gauge has only a weak reference. */
     private Engine engine;
 
     @Test
@@ -100,7 +100,7 @@ class MetricsTest {
         return BEGUN.plus(Duration.ofMinutes(number));
     }
 
-    /** @param answers by the name of the method, from its arguments */
+    /** @param answers maps each method name to a function of its arguments */
     private static <T> T saying(Class<T> face, Map<String, Function<Object[], Object>> answers) {
         return face.cast(Proxy.newProxyInstance(
                 face.getClassLoader(),

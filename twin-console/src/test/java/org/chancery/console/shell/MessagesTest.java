@@ -80,7 +80,7 @@ class MessagesTest {
                 .forEach(key -> assertThat(texts.containsKey(key)).as(key).isTrue());
     }
 
-    /** A straight apostrophe would vanish in a text with parameters. */
+    /** MessageFormat would drop a straight apostrophe from a text with parameters. */
     @Test
     void noTextHasAStraightApostrophe() throws IOException {
         for (String language : List.of("en", "zh_CN")) {

@@ -13,7 +13,7 @@ import org.chancery.ledger.FindingWords;
 import org.chancery.ledger.Wording;
 import org.junit.jupiter.api.Test;
 
-/** What a witness found, as people read it: names for ids, and never a name of a person. */
+/** Tests how witness findings are displayed: ids are replaced by names, but persons are never named. */
 class TermNamesTest {
 
     private static final Map<String, Map<String, String>> TEXTS = Map.of(
@@ -121,14 +121,14 @@ class TermNamesTest {
                         + " has given a reason: x");
     }
 
-    /** What turns the direction of writing, or has no width, stands as its code. */
+    /** Bidirectional controls and zero-width characters are shown as escapes. */
     @Test
     void nothingHidesInASentence() {
         assertThat(said(Locale.ENGLISH, "", "fact-changed", Map.of("fact", "a\u202eb", "used", "\u200b", "told", "1")))
                 .contains("a\\u202eb = \\u200b");
     }
 
-    /** Whatever a record, or a model, has written is text on the screen. */
+    /** Content from a record or model is rendered as text, never as markup. */
     @Test
     void nothingIsTakenForMarkup() {
         Wording wording = new FindingWords(Locale.ENGLISH)
@@ -150,7 +150,7 @@ class TermNamesTest {
                 (key, parameters) -> texts.getTranslation(key, locale, parameters));
     }
 
-    /** An engine that knows one model and its texts. */
+    /** Returns a stub engine with one model and its texts. */
     private static Engine engine() {
         Models models = face(Models.class, (method, given) -> method.equals("texts") ? TEXTS.get(given[1]) : DIAGRAM);
         return face(Engine.class, (method, given) -> models);

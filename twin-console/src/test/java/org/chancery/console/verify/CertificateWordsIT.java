@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a stranger reads of certificates, of cases and of erasures, at a plain HTTP address. */
+/** Tests how the public verifier displays case and erasure certificates over plain HTTP. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.ACCESSIBILITY)
 class CertificateWordsIT {
@@ -113,7 +113,7 @@ class CertificateWordsIT {
         return page;
     }
 
-    /** The answer to a file, and to what is chosen with it. */
+    /** Selects the file, with any additional files, and returns the displayed result. */
     private static String answer(Page page, String name, byte[] file, Path... more) throws IOException {
         Path chosen = Files.write(folder.resolve(name), file);
         Path[] all = new Path[more.length + 1];
@@ -173,7 +173,7 @@ class CertificateWordsIT {
         }
     }
 
-    /** What a judge, or who wrote the record, puts into a finding is told as theirs, and not at any length. */
+    /** Text that a witness or a record's author puts into a finding is attributed to them and truncated. */
     @ParameterizedTest
     @ValueSource(strings = {"en", "zh-CN"})
     void noFindingDeceivesOrBuriesWhoeverReadsIt(String language) throws Exception {
@@ -200,7 +200,7 @@ class CertificateWordsIT {
                 GenuineCertificates.signed(judges.court, GenuineCertificates.hostile(findings, element, reason)));
     }
 
-    /** Who chose something else meanwhile reads nothing of the file before under the name of the new one. */
+    /** If the user selects another file meanwhile, the earlier result must not appear under the new file's name. */
     @Test
     void anAnswerStandsUnderTheNameOfItsOwnFile() throws Exception {
         try (Page page = screen("en")) {

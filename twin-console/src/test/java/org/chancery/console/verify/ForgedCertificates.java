@@ -24,8 +24,8 @@ import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
- * What a forger who has everything but the judges' keys can make of genuine certificates, and genuine ones that seal
- * nothing: none of them may be taken for a sealed case.
+ * Forgeries of genuine certificates by an attacker who lacks only the witnesses' keys, plus genuine certificates that
+ * are insufficient. None may verify as a certified case.
  */
 final class ForgedCertificates {
 
@@ -56,14 +56,14 @@ final class ForgedCertificates {
         whatSealsNothing();
     }
 
-    /** The court has changed its key, and its certificates under the old one still count. */
+    /** The court has rotated its key; its certificates under the old key remain valid. */
     private SealPolicy withKeyOfBefore(SealPolicy now) {
         Map<String, VerifierKey> judges = new LinkedHashMap<>(now.judges());
         judges.put("court-before", GenuineCertificates.key(before));
         return new SealPolicy(now.origin(), judges, now.needed());
     }
 
-    /** Files that seal their case. */
+    /** Returns the genuine files, which certify their case. */
     List<byte[]> bases() {
         return bases;
     }
@@ -76,7 +76,7 @@ final class ForgedCertificates {
         return policy.text();
     }
 
-    /** What the verifier of the command line says of a file, in a word. */
+    /** Returns the command-line verifier's verdict on the file as one word. */
     String word(byte[] file) {
         return switch (new CertificateVerifier(policy).verify(file)) {
             case Outcome.Genuine found -> found.sealing().isSealed() ? "sealed" : "open";
@@ -153,7 +153,7 @@ final class ForgedCertificates {
         add("twice", base, file(text(base), text(base)));
     }
 
-    /** The lines of the signatures, over nothing that was signed with them. */
+    /** Keeps the signature lines but blanks the signature values. */
     private String unsigned(int base) {
         return text(base).replaceAll("(?m)^(\u2014 \\S+ \\S{6})\\S+$", "$1" + "A".repeat(85) + "=");
     }
@@ -198,7 +198,7 @@ final class ForgedCertificates {
         }
     }
 
-    /** Signed by the judges themselves. */
+    /** These are signed with the witnesses' genuine keys. */
     private void whatSealsNothing() {
         String followed = signed(genuine.court, json("followed", 9));
         add("one of two", 0, file(followed));
@@ -247,7 +247,7 @@ final class ForgedCertificates {
         String large = json("followed", 9).replace("\"size\":12", "\"size\":9007199254740993");
         add("larger than a browser counts", 0, file(signed(genuine.court, large)));
         add("after the year 9999", 0, file(signed(genuine.court, Instant.parse("+10000-01-01T00:00:00Z"), large)));
-        // what is no list of names has no marks, whatever a program can make of it
+        // details that are not a JSON object have no mark, even if a parser could treat them as one
         String listed = json("recorded", 9)
                 .replaceFirst("\"details\":\\{[^}]*}", "\"details\":[\"x\"]")
                 .replaceFirst("\"mark\":\"[^\"]*\"", "\"mark\":\"" + FindingMark.of(2, Map.of("0", "x")) + "\"");

@@ -11,8 +11,8 @@ import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 
 /**
- * What somebody can write into the log who has its key, and the witnesses on his side, but not the key of the node in
- * whose name a record stands.
+ * Records forged by an attacker who has the log's key and colluding witnesses, but not the key of the node named in the
+ * record.
  */
 final class ForgedNodes {
 
@@ -27,9 +27,9 @@ final class ForgedNodes {
     }
 
     /**
-     * @param folder of a log that does not exist yet
-     * @param record signed by its node
-     * @param other another one
+     * @param folder the directory for a new log
+     * @param record a record signed by its node
+     * @param other another signed record
      */
     static void make(Path folder, Signers signers, String record, String other, BiConsumer<String, String> taker) {
         try (LogStore store = LogStore.open(folder)) {

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 import org.chancery.ledger.Head;
 import org.chancery.ledger.verify.SignedNote;
 
-/** A genuine receipt whose checkpoint carries other signatures than its own: foreign, exchanged, older, empty. */
+/** Variants of a genuine receipt whose checkpoint signatures are foreign, swapped, outdated or empty. */
 final class ForgedSignatures {
 
     private final GenuineCase genuine;
@@ -16,8 +16,8 @@ final class ForgedSignatures {
     private final List<SignedNote.Signature> lines;
 
     /**
-     * @param receipt its text
-     * @param forged is told the name and the text of each forgery
+     * @param receipt the receipt's text
+     * @param forged receives the name and text of each forgery
      */
     ForgedSignatures(GenuineCase genuine, Signers foreign, String receipt, BiConsumer<String, String> forged) {
         this.genuine = genuine;
@@ -63,7 +63,7 @@ final class ForgedSignatures {
         note("foreign signature under our id", with(lines.get(0), signature), lines.get(1), lines.get(2));
     }
 
-    /** Under the same name and id. */
+    /** Replaces the signature bytes, keeping the name and key id. */
     private static SignedNote.Signature with(SignedNote.Signature line, byte[] bytes) {
         return new SignedNote.Signature(line.name(), line.keyId(), bytes);
     }

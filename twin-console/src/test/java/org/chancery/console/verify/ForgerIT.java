@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The page's own program against the same forger, in Chromium: at a plain HTTP address, where there is no WebCrypto, and
- * over HTTPS, where it computes with the browser's own.
+ * Runs the forgeries against the browser verifier in Chromium: over plain HTTP, where WebCrypto is unavailable, and
+ * over HTTPS, where it uses WebCrypto.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.FAULTS)
@@ -126,7 +126,7 @@ class ForgerIT {
         browser.close();
     }
 
-    /** Every answer is that of the command line. */
+    /** Every verdict must match the command-line verifier's. */
     @Test
     void noForgedCertificateSealsACaseWithOrWithoutWebCrypto() {
         long seed = TestSeed.get();
@@ -156,7 +156,7 @@ class ForgerIT {
         }
     }
 
-    /** The tables that the command's own readers are held against. */
+    /** Uses the same test vectors as the command-line parsers. */
     @Test
     void jsonAndAddressesAreReadAsTheCommandReadsThem() throws Exception {
         List<String> json = rows("json.tsv");
@@ -187,7 +187,7 @@ class ForgerIT {
                 .split("[ \t]+")[place];
     }
 
-    /** A file of a deployment may be called as it likes: names like 7 come in the order of texts, as the command has them. */
+    /** Deployment files may have any name; numeric names such as 7 sort as strings, as in the command-line verifier. */
     @Test
     void aPageMayHaveFilesWithNumbersForNames() throws Exception {
         try (GenuineCase genuine = new GenuineCase(folder)) {

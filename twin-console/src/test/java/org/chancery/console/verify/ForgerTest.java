@@ -15,7 +15,7 @@ import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verifier of the command line against the forger. */
+/** Runs the forgeries against the command-line verifier. */
 class ForgerTest {
 
     @TempDir
@@ -72,7 +72,7 @@ class ForgerTest {
         assertThat(words.keySet()).containsExactly("altered", "malformed", "mixed", "open", "unknown");
     }
 
-    /** Whoever trusts several logs does not let one of them say what the fields of another's cases are called. */
+    /** When several logs are trusted, one log must not supply the field labels for another's cases. */
     @Test
     void aPageTakesItsLabelsFromItsOwnLog() throws Exception {
         try (GenuineCase genuine = new GenuineCase(folder)) {

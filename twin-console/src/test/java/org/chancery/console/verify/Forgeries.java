@@ -19,9 +19,9 @@ import org.chancery.ledger.log.Receipts;
 import org.chancery.ledger.verify.Rfc6962;
 
 /**
- * What a forger who has everything but the keys can make of genuine receipts and of the page of a case. A page from
- * which a whole record was taken, and one that leads to another address, claim nothing that is not so, and are not
- * forgeries here; both verifiers say that neither is proven.
+ * Forgeries of genuine receipts and case pages by an attacker who lacks only the keys. A page with a whole record
+ * removed, or with another verification URL, makes no false claim and does not count as a forgery; both verifiers state
+ * that neither aspect is proven.
  */
 final class Forgeries {
 
@@ -108,7 +108,7 @@ final class Forgeries {
             add("line " + i + " doubled", base, String.join("", changed));
             int j = random.nextInt(lines.size());
             changed = new ArrayList<>(lines);
-            // Cosignatures may stand in any order.
+            // Cosignatures may appear in any order.
             if (!lines.get(i).startsWith("—") || !lines.get(j).startsWith("—")) {
                 changed.set(i, lines.get(j));
                 changed.set(j, lines.get(i));
@@ -135,7 +135,7 @@ final class Forgeries {
         replace("identity number", base, "650102199003074516", "650102199003074517");
         replace("case of a field", base, "EST-2026-1", "EST-2026-2");
         if (text(base).contains("\uFFFD")) {
-            // the same bytes in UTF-8 for whoever encodes what cannot be
+            // a lenient UTF-8 encoder produces the same bytes for both
             replace("half a surrogate pair", base, "\uFFFD", "\\ud800");
         }
         add("all fields but one", base, text(base).replace(lines.getLast(), "").replace(lines.get(1), ""));
@@ -264,9 +264,9 @@ final class Forgeries {
         String html = text(base);
         int block = html.indexOf("id=\"chancery-case\">") + 19;
         int end = html.indexOf("</script>", block);
-        // Behind the address, which nobody signed: its 4 characters in base64 for 3 end before that.
+        // Start after the unsigned URL, allowing for base64's 4 characters per 3 bytes.
         int proven = block + (GenuineCase.ADDRESS.length() + 16) * 4 / 3 + 8;
-        // Before the zone, which ends the block and names itself with every time that is shown in it.
+        // Stop before the time zone, which ends the block and is displayed with every timestamp.
         int zone = end - (GenuineCase.ZONE.getId().length() + 16) * 4 / 3 - 8;
         flips(base, 60, utf8(html.substring(0, proven)).length, utf8(html.substring(0, zone)).length);
         flips(base, 40, 0, utf8(html.substring(0, block)).length);
@@ -340,7 +340,7 @@ final class Forgeries {
         add("cut off", base, html.substring(0, html.length() / 3));
     }
 
-    /** A whole page of the forger's own: own log of the same name, own witnesses, own key in the page. */
+    /** Forges an entire page, with the attacker's own log of the same name, witnesses and embedded key. */
     private void forgedWhole(int base) {
         List<Receipt> resigned = new ArrayList<>();
         for (int i = 0; i < genuine.receipts.size(); i++) {

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A file that no verifier may call valid.
+ * A file that every verifier must reject.
  *
- * @param name how it was made
- * @param base number of the genuine file that it was made from
+ * @param name describes the forgery
+ * @param base the index of the genuine file it was derived from
  */
 record Forgery(String name, int base, byte[] file) {
 
-    /** How it differs from its base, so that a browser need not be sent the whole of it. */
+    /** Returns the difference from the base file, to avoid sending the whole file to the browser. */
     Map<String, Object> difference(List<byte[]> genuine) {
         byte[] from = genuine.get(base);
         int shorter = Math.min(from.length, file.length);

@@ -30,7 +30,7 @@ import org.chancery.ledger.Salt;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.log.Receipts;
 
-/** A log with two cases and much else, its signers, and the genuine receipts and page of the first case. */
+/** A log with two cases and filler records, its signers, and the genuine receipts and page of the first case. */
 final class GenuineCase implements AutoCloseable {
 
     static final String ADDRESS = "https://chancery.example/verify";
@@ -45,7 +45,7 @@ final class GenuineCase implements AutoCloseable {
     private static final Map<String, String> FILES =
             Map.of("est.bpmn", MODEL, "est_en.properties", TEXTS_EN, "est_zh_CN.properties", TEXTS_ZH);
 
-    /** One of each form. */
+    /** One value of each type. */
     private static final String[] VALUES = {
         "adult",
         "boolean:1",
@@ -114,7 +114,7 @@ final class GenuineCase implements AutoCloseable {
         return page.html(ADDRESS, signers.logKey().text(), ZONE);
     }
 
-    /** The page with what another log tells of the same model: there its fields are called otherwise. */
+    /** Returns the page with another log's deployment of the same model, which labels the fields differently. */
     String labelledBy(Signers other, Path folder) {
         Map<String, String> files = new HashMap<>(FILES);
         files.put("est_en.properties", TEXTS_EN.replace("Capital", "Debts"));
@@ -141,7 +141,7 @@ final class GenuineCase implements AutoCloseable {
         return index;
     }
 
-    /** A record of the case: a personal field, a review, values, a status. */
+    /** Appends a case record with a personal field, a review step, values and a status. */
     private void file(String status, String... namesAndValues) throws Exception {
         CommittedValue personal = personal();
         List<CommittedValue> set = new ArrayList<>();
@@ -164,7 +164,7 @@ final class GenuineCase implements AutoCloseable {
                         + "{\"facts\":{\"status\":\"" + status + "\"},\"type\":\"status\"}],\"v\":2,\"version\":4}")));
     }
 
-    /** By its node, each record with another algorithm. */
+    /** Signs the record with the node's key, using a different algorithm for each record. */
     private String signed(String record) {
         NodeKey.Algorithm algorithm = NodeKey.Algorithm.values()[own.size()];
         Map<String, String> signature =

@@ -17,20 +17,22 @@ import org.chancery.ledger.verify.SealPolicy;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
-/** Two judges who certify whatever they are asked to, and the policy that wants both: the genuine ones, or a forger's. */
+/**
+ * Two witnesses that certify anything, and a policy that requires both. Used for both genuine and forged certificates.
+ */
 final class GenuineCertificates {
 
     static final Instant SIGNED = Instant.parse("2026-11-24T01:02:03.456Z");
     static final String MODEL = "<definitions xmlns=\"http://www.omg.org/spec/BPMN/20100524/MODEL\">"
             + "<process id=\"est\" name=\"开办企业\"><userTask id=\"register\" name=\"核准登记\"/></process></definitions>";
 
-    /** Somebody of another department, in the name of a colleague. */
+    /** A task completed by a user from another department while a colleague held it. */
     static final String DEVIATION =
             "{\"code\":\"other-holder\",\"details\":{\"actor\":\"c29tZWJvZHk\",\"actorOrg\":\"tax\","
                     + "\"holder\":\"aG9sZGVy\",\"holderOrg\":\"amr\"},\"element\":\"register\",\"leaf\":7,"
                     + "\"reason\":\"register was completed by c29tZWJvZHk, although it was assigned to aG9sZGVy.\",\"step\":2}";
 
-    /** Two persons recorded it. */
+    /** The record of that deviation by two users. */
     static final String RECORDING = "{\"code\":\"deviation-recorded\",\"details\":{\"confirmer\":\"amr AUDITOR\","
             + "\"ground\":\"The colleague was ill.\",\"mark\":\"0wE9fD2VWZ6dYcDPvXk594SmtonFkSeCJ8aVZw49VGg\",\"of\":\"7\",\"proposal\":\"8\","
             + "\"proposer\":\"amr ADMINISTRATOR\",\"what\":\"other-holder\"},\"element\":\"register\",\"leaf\":9,"
@@ -62,7 +64,9 @@ final class GenuineCertificates {
         return new SealPolicy(Signers.ORIGIN, judges, 2);
     }
 
-    /** What a judge states: {@code followed}, {@code recorded}, {@code deviated} or {@code not-judged}. */
+    /**
+     * Returns a statement with the verdict {@code followed}, {@code recorded}, {@code deviated} or {@code not-judged}.
+     */
     static String json(String verdict, long last) {
         String found = verdict.equals("followed") ? "" : DEVIATION;
         return "{\"case\":\"c-est-1\",\"deviations\":[" + (verdict.equals("not-judged") ? "" : found)
@@ -75,7 +79,7 @@ final class GenuineCertificates {
                 + "\",\"version\":3}";
     }
 
-    /** Deviations in the words of a judge, or of a leader who wrote the record, that mean to deceive whoever reads them. */
+    /** Returns a statement whose deviations contain deceptive text from a witness or the leader. */
     static String hostile(int findings, String element, String reason) {
         String all = IntStream.range(0, findings)
                 .mapToObj(i -> "{\"code\":\"a-code-of-tomorrow\",\"details\":{},\"element\":\"" + element
@@ -99,7 +103,7 @@ final class GenuineCertificates {
         return Signers.utf8(Arrays.stream(certificates).collect(Collectors.joining("\n")));
     }
 
-    /** The file of both judges, who state the same. */
+    /** Returns a file in which both witnesses certify the same verdict. */
     byte[] both(String verdict) {
         return file(signed(court, json(verdict, 9)), signed(audit, SIGNED.plusSeconds(5), json(verdict, 9)));
     }

@@ -33,14 +33,14 @@ import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 
 /**
- * What the verifiers are asked about keys of logs: signatures of every algorithm, keys that ended, and orders of officers,
- * genuine and forged, each with the answer of the offline verifier.
+ * Test vectors for log keys: signatures in every algorithm, retired and stolen keys, and genuine and forged officer
+ * orders, each with the offline verifier's result.
  */
 final class KeyQuestions {
 
     static final Instant THEFT = Instant.parse("2026-11-24T12:00:00Z");
     static final Instant EARLIER = Signers.SIGNED.minusSeconds(60);
-    /** In the very second in which the witnesses cosigned, and a little after that. */
+    /** Just after the witnesses cosigned, within the same second. */
     static final Instant WITHIN_A_SECOND = Instant.parse("2026-11-24T01:02:04.000000001Z");
 
     private static final String ORIGIN = Signers.ORIGIN;
@@ -49,9 +49,9 @@ final class KeyQuestions {
     private final List<Question> questions = new ArrayList<>();
 
     /**
-     * @param trust verifier keys or a policy, as one pastes them
-     * @param officers as {@code officers.vkey} has them; empty if nobody is asked
-     * @param answer the verdict, and on whose order the log tells what of its keys
+     * @param trust verifier keys or a policy, as a user would paste them
+     * @param officers the content of {@code officers.vkey}; empty to skip the officer check
+     * @param answer the verdict, followed by the log's key changes and their authorising officers
      */
     record Question(String what, String trust, String history, String officers, String receipt, String answer) {
 
@@ -64,7 +64,7 @@ final class KeyQuestions {
         this.folder = folder;
     }
 
-    /** @param folder for keys and logs */
+    /** @param folder the directory for keys and logs */
     static List<Question> all(Path folder) throws GeneralSecurityException, MalformedTextException {
         KeyQuestions made = new KeyQuestions(folder);
         made.algorithms();
@@ -129,7 +129,7 @@ final class KeyQuestions {
         Signers next = new Signers(LogKey.open(folder.resolve("new.p12"), ORIGIN), signers.witnesses());
         KeyEvent added = new KeyEvent.Added(next.logKey(), signers.logKey());
         KeyEvent retired = new KeyEvent.Retired(signers.logKey());
-        // cosigned a second after Signers.SIGNED: before the theft or after it
+        // cosigned one second after the log signed, which is either before or after the theft
         for (Instant theft : List.of(THEFT, EARLIER, WITHIN_A_SECOND)) {
             KeyEvent stolen = new KeyEvent.Compromised(signers.logKey(), theft);
             try (LogStore store = LogStore.open(folder.resolve("ends " + theft.getEpochSecond()))) {
@@ -171,7 +171,7 @@ final class KeyQuestions {
         }
     }
 
-    /** Orders of officers: genuine, forged in every way there is, and such that nobody asks for. */
+    /** Adds officer orders, genuine and forged in every way, with and without an officer list. */
     private void orders() throws MalformedTextException {
         LogKey first = LogKey.open(folder.resolve("ordered.p12"), ORIGIN);
         LogKey second = LogKey.open(folder.resolve("ordered-next.p12"), ORIGIN);
@@ -195,7 +195,7 @@ final class KeyQuestions {
                 KeyOrders.key(clerk).text() + "\n" + KeyOrders.key(auditor).text() + "\n";
         String left = "# gave it up\nuntil 1 " + KeyOrders.key(clerk).text() + "\n"
                 + KeyOrders.key(auditor).text() + "\n";
-        // in office when all of it was ordered, if it stands where it says
+        // still in office for all these orders, provided that their indexes are genuine
         String former = left.replace("until 1 ", "until 100000 ");
         try (LogStore store = LogStore.open(folder.resolve("orders"))) {
             append(store, "{\"kind\":\"business\",\"v\":3}");
@@ -208,7 +208,7 @@ final class KeyQuestions {
                 String receipt = Receipts.of(store, 0, concerned.sign(store.head(), Signers.SIGNED))
                         .text();
                 for (String asked : List.of(officers, left, former, "")) {
-                    for (LogKey signer : List.of(first, second)) { // the other one is unknown to who asks
+                    for (LogKey signer : List.of(first, second)) { // the second key is unknown to the verifier
                         String told = Receipts.of(store, i + 1, signer.sign(store.head(), Signers.SIGNED))
                                 .text();
                         Trust trust = Trust.in(List.of(first.verifierKey()));
@@ -226,7 +226,7 @@ final class KeyQuestions {
         }
     }
 
-    /** A genuine order, written so that readers of JSON might disagree about it. */
+    /** Returns variants of a genuine order that JSON parsers might read differently. */
     private static List<KeyOrders.Forged> odd(String genuine) {
         Map<String, String> first = new LinkedHashMap<>();
         first.put("another kind before", "{\"kind\":\"business\",");

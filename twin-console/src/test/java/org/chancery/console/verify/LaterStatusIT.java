@@ -33,7 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a later record does to a receipt or page of a case, in the stranger's browser, and what an answer rests on. */
+/**
+ * Tests how a later record affects a receipt or case page in the browser verifier, and the stated basis of each
+ * verdict.
+ */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.FAULTS)
 class LaterStatusIT {
@@ -144,7 +147,7 @@ class LaterStatusIT {
         }
     }
 
-    /** What a picker of files makes of their order is nobody's choice. */
+    /** The user cannot control the order in which a file picker returns files. */
     @Test
     void aLaterReceiptRevokesThePageOfTheCaseWhateverTheOrder() throws Exception {
         Path page = page("c4.html", 4);
@@ -162,22 +165,22 @@ class LaterStatusIT {
     }
 
     /**
-     * Of files that are given together the command says what the browser says.
+     * The command line and the browser must agree on files that are verified together.
      *
-     * @param given entries as receipts, and joined by + as the page of a case
-     * @param status the later one; empty if there is none
+     * @param given entry numbers: a single one is a receipt, several joined by + are a case page
+     * @param status the later status; empty if there is none
      */
     @ParameterizedTest
     @CsvSource({
         "4 5, 4, withdrawn, 5",
         "5 4, 4, withdrawn, 5",
         "4+9 5, 4+9, withdrawn, 5",
-        // one later record replaced the status of both cases: the first is named
+        // one later record replaced the status of both cases: the first is reported
         "7 8, 7, refused, 8",
-        // what the page of one case proves of another one counts
+        // a status that one case's page proves for another case counts
         "6+11 10, 10, refused, 11",
         "10 6+11, 10, refused, 11",
-        // and what became of another one is nothing to the page
+        // but another case's later status does not affect the page
         "4+9 8, 4+9, '', 0"
     })
     void commandAndBrowserSayTheSameOfFilesTogether(String given, String about, String status, int by)
@@ -224,7 +227,7 @@ class LaterStatusIT {
         return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** Its last status stands in a record of two cases, of which the log tells nothing later. */
+    /** The page's last status is in a record shared by two cases, for which the log returns nothing later. */
     @Test
     void ofAPageTheLogIsAskedForALaterStatusToo() throws Exception {
         try (Page screen = browser.page("en", "UTC")) {
@@ -235,7 +238,7 @@ class LaterStatusIT {
         }
     }
 
-    /** Anybody can print the code of a genuine entry on a paper that says something else. */
+    /** Anyone can print a genuine entry's QR code on a document with different content. */
     @Test
     void aQrCodeProvesItsEntryAndNotThePaper() {
         byte[] leaf = Rfc6962.leaf(Signers.utf8(ofCase("c4", "GRANTED")));
@@ -250,7 +253,7 @@ class LaterStatusIT {
         });
     }
 
-    /** Else nobody who follows it would hear that the status on the paper was replaced. */
+    /** Otherwise scanning it would not reveal that the printed status was superseded. */
     @Test
     void theQrCodeOfAPageLeadsToTheEntryOfItsStatus() throws Exception {
         browser.serve("/page", "text/html", Files.readString(page("c4-filed.html", 4, 9)));
@@ -284,7 +287,7 @@ class LaterStatusIT {
         return Files.writeString(folder.resolve(name), html);
     }
 
-    /** What is said once the answer is about this file. */
+    /** Selects the files and returns the verdict, once it refers to the named file. */
     private static String verdict(Page screen, String about, Path... files) {
         screen.evaluate("document.querySelector('.verdict').replaceChildren()");
         screen.locator("#receipt-file").setInputFiles(files);

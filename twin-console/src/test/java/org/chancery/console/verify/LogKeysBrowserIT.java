@@ -43,8 +43,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The verifier of browsers says of every algorithm and of every key that ended what the offline one says, with WebCrypto
- * and without it.
+ * The browser verifier must match the offline one for every algorithm and every retired or stolen key, with and without
+ * WebCrypto.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.FAULTS)
@@ -53,7 +53,7 @@ class LogKeysBrowserIT {
     private static final String ORIGIN = Signers.ORIGIN;
     private static final String MISSING = "missing";
 
-    /** Answers all questions; who is trusted is worked out once for those that ask it of the same. */
+    /** Evaluates all vectors, caching the trust computation for identical inputs. */
     private static final String RUN = """
         async (questions) => {
           const { trusting, verify } = globalThis.chancery;
@@ -132,7 +132,7 @@ class LogKeysBrowserIT {
         }
     }
 
-    /** Made after a rotation, opened without any network by somebody who has the key of before. */
+    /** The page is created after a key rotation and opened offline by a user who has the old key. */
     @Test
     void aPageByItselfKnowsItsKeysAndLearnsTheRestFromAFile() throws Exception {
         Signers before = Signers.fresh(folder.resolve("page"), ORIGIN);
@@ -177,7 +177,7 @@ class LogKeysBrowserIT {
             page.getByText("Ordered by clerk.example: these are officers who may")
                     .waitFor();
             page.locator("[data-verdict=done]").waitFor();
-            // a theft takes two
+            // recording a theft requires two officers
             page.locator("#key-files").setInputFiles(keys);
             page.getByText("A key change that was not ordered").waitFor();
             Path nobody = Files.writeString(
@@ -193,7 +193,7 @@ class LogKeysBrowserIT {
         assertThat(offline).isInstanceOf(Verdict.ValidCase.class);
     }
 
-    /** Files that one who is careless, or means to confuse, might hand out: read alike, or by neither. */
+    /** Malformed or misleading files must be accepted by both verifiers or by neither. */
     @Test
     void filesOfKeysAndOfficersAreReadAlike() {
         String key =
@@ -272,7 +272,7 @@ class LogKeysBrowserIT {
         }
     }
 
-    /** What became of the keys may be that one was stolen: nobody is told 'valid' because a file did not come. */
+    /** The key history may record a theft, so a missing file must never result in 'valid'. */
     @Test
     void theScreenSaysNothingWithoutTheHistoryOrTheOfficers() throws Exception {
         LogKey key = LogKey.open(folder.resolve("screen.p12"), ORIGIN);
@@ -294,7 +294,7 @@ class LogKeysBrowserIT {
         }
     }
 
-    /** @param answers of the address, by file, besides those of a node whose keys never changed */
+    /** @param answers server responses by file name, overriding those of a node whose keys never changed */
     private static void saysOfAValidReceipt(String verdict, Path file, LogKey key, Map<String, String> answers) {
         try (Page page = browser.page("en", "UTC")) {
             answers.forEach((name, body) -> page.route(
@@ -313,7 +313,7 @@ class LogKeysBrowserIT {
         }
     }
 
-    /** A page may hold receipts of before a rotation and of after. */
+    /** A page may contain receipts from before and after a key rotation. */
     @Test
     void aPageUnderTwoKeysOfOneLogIsOfOneLog() throws Exception {
         Signers before = Signers.fresh(folder.resolve("two"), ORIGIN);

@@ -10,7 +10,7 @@ import java.util.Locale;
 import org.chancery.console.Axe;
 import org.chancery.console.Gallery;
 
-/** What a stranger's screen looks like, light and dark: a screenshot of each can be saved, and what keeps people out is named. */
+/** Checks a verifier page for accessibility problems in light and dark mode, optionally saving screenshots. */
 final class Looks {
 
     private static final Path PICTURES = Path.of("target", "screens");
@@ -21,9 +21,9 @@ final class Looks {
     private Looks() {}
 
     /**
-     * In Chinese on a phone, in English on a desk.
+     * Checks Chinese at phone width and English at desktop width.
      *
-     * @return each broken rule of accessibility, and whether something is wider than the screen
+     * @return each accessibility violation and any horizontal overflow
      */
     static List<String> faults(Page page, String name, String language) {
         boolean desk = language.equals("en");

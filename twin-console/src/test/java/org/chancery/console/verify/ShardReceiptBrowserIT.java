@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a shard proves to whoever trusts the main ledger: the browser and the command's verifier say the same. */
+/** Tests shard receipts for a client that trusts the main ledger; the browser and command-line verifiers must agree. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.CLUSTER)
 class ShardReceiptBrowserIT {
@@ -94,7 +94,7 @@ class ShardReceiptBrowserIT {
         for (Instant end : List.of(EARLIER, LATER)) {
             String retired = told(new KeyEvent.Retired(first.logKey()), end, next);
             String stolen = told(new KeyEvent.Compromised(first.logKey(), end), end, next);
-            Receipt old = receipt(0, first.log(), EAST); // of more entries than the main ledger had then
+            Receipt old = receipt(0, first.log(), EAST); // covers more entries than the main ledger had at that time
             assertThat(List.of(verdict(old, both, retired), verdict(old, both, stolen)))
                     .containsOnly(end.equals(LATER) ? "valid" : "ended");
         }

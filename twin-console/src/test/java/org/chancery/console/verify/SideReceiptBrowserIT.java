@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Browsers say of the receipt of a side ledger's record what the offline verifier says, whatever was done to it. */
+/** The browser verifier must match the offline one on side ledger receipts, however they are altered. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.CLUSTER)
 class SideReceiptBrowserIT {

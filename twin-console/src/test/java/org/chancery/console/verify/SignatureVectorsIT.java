@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The public vectors in Chromium, asked of the very script that pages carry: once it computes
- * with the bundled curves, once with the browser's own.
+ * Runs the public signature test vectors in Chromium against the script embedded in pages, with both the bundled curves
+ * and WebCrypto.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.INTEROP)

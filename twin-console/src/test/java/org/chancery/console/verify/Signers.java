@@ -19,7 +19,7 @@ import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessKey;
 
-/** A log's key and those of two witnesses, all of whom sign whatever they are given: the genuine ones, or a forger's. */
+/** The keys of a log and two witnesses, which sign anything. Used for both genuine and forged checkpoints. */
 record Signers(LogKey log, List<Witness> witnesses) {
 
     static final String ORIGIN = "chancery.example/main";
@@ -73,7 +73,7 @@ record Signers(LogKey log, List<Witness> witnesses) {
         return parsed(cosigned(log.sign(head, SIGNED).note())).checkpoint();
     }
 
-    /** A note with the lines of both witnesses behind those it has. */
+    /** Appends both witnesses' cosignatures to the note. */
     String cosigned(String note) {
         SignedNote signed = parsed(note).note();
         List<SignedNote.Signature> lines = new ArrayList<>(signed.signatures());

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A thief has the log's key of before: browsers believe him no more, also of whoever knows no other key. */
+/** An attacker has the log's previous key. Browsers reject it, even for users who know no other key. */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.FAULTS)
 class StolenKeyBrowserIT {
@@ -51,7 +51,7 @@ class StolenKeyBrowserIT {
         browser.close();
     }
 
-    /** {@code log.keys} as {@code keys stolen} leaves it, for somebody who has an older page and the key of its day. */
+    /** A user with an old page and its key loads {@code log.keys} as written by {@code keys stolen}. */
     @Test
     void anOldPageLearnsThatItsKeyWasStolen() throws Exception {
         LogKey stolen = LogKey.open(folder.resolve("stolen.p12"), ORIGIN);
@@ -93,7 +93,7 @@ class StolenKeyBrowserIT {
         }
     }
 
-    /** To whoever pastes the key that they know, where the address answers with the newest history. */
+    /** The user pastes the old key, and the server returns the latest key history. */
     private static void theScreenSaysSoToo(Receipt receipt, String key, Path history) throws IOException {
         Path file = Files.writeString(folder.resolve("stolen.receipt"), receipt.text());
         String told = Files.readString(history);

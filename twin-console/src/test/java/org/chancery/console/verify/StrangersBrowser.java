@@ -48,7 +48,7 @@ public final class StrangersBrowser implements AutoCloseable {
     private static final String WINDOW =
             "<meta name=viewport content=\"width=device-width\"><meta name=color-scheme content=\"light dark\">";
 
-    /** What questions have in common: files come as base64. */
+    /** Shared helper for test scripts, which receive files as base64. */
     private static final String BYTES =
             "<script>globalThis.bytes = (text) => Uint8Array.from(atob(text), (c) => c.charCodeAt(0));</script>";
 
@@ -58,7 +58,7 @@ public final class StrangersBrowser implements AutoCloseable {
 
     private final HttpServer server;
     private final HttpsServer secure;
-    /** A connection that a browser opens for later must keep no other waiting. */
+    /** Prevents a browser's idle preconnection from blocking other connections. */
     private final ExecutorService handshakes = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Chromium browser = new Chromium();
@@ -90,7 +90,7 @@ public final class StrangersBrowser implements AutoCloseable {
         secure.createContext(path, handler);
     }
 
-    /** With a certificate for a day, which the browser is told not to mind. */
+    /** Uses a self-signed one-day certificate; the browser is set to ignore certificate errors. */
     private static SSLContext certified() throws IOException {
         Path folder = Files.createTempDirectory("secure");
         Path file = folder.resolve("key.p12");
@@ -120,7 +120,7 @@ public final class StrangersBrowser implements AutoCloseable {
         }
     }
 
-    /** The screen that checks files, as the console shows it to anybody, in the console's own look. */
+    /** Serves the public verification screen with the console's styles. */
     void serveScreen(String path, String language, String zone) {
         String styles = STYLES.stream()
                 .map(name -> "<link rel=stylesheet href=console/" + name + ">")
@@ -147,7 +147,7 @@ public final class StrangersBrowser implements AutoCloseable {
                 : "http://" + host + ":" + server.getAddress().getPort() + "/";
     }
 
-    /** @param zone of the visitor's own clock */
+    /** @param zone the browser's time zone */
     public Page page(String language, String zone) {
         return browser.newPage(new Browser.NewPageOptions()
                 .setLocale(language)
@@ -155,7 +155,7 @@ public final class StrangersBrowser implements AutoCloseable {
                 .setIgnoreHTTPSErrors(true));
     }
 
-    /** The program by itself, on a page just loaded: {@code chancery}, and {@code bytes}, which reads base64. */
+    /** Opens a fresh page with only the verifier script, {@code chancery}, and the base64 decoder {@code bytes}. */
     Page program(String host) {
         Page page = page("en", "UTC");
         page.navigate(address(host) + "program");
@@ -163,9 +163,9 @@ public final class StrangersBrowser implements AutoCloseable {
     }
 
     /**
-     * What a function over the program answers, on a page just loaded.
+     * Evaluates a JavaScript function on a fresh verifier page.
      *
-     * @param given its one argument
+     * @param given the function's only argument
      */
     Map<?, ?> ask(String host, String function, Map<String, ?> given) {
         try (Page page = program(host)) {

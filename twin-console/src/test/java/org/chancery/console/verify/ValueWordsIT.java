@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What a stranger reads is words: at a plain HTTP address without WebCrypto, and in a page opened from a disk, on a
- * clock that is not the office's.
+ * The verifier must show values in readable form, over plain HTTP without WebCrypto and in a page opened from disk, in
+ * a time zone other than the office's.
  */
 @Requires(Tool.CHROMIUM)
 @Tag(Suite.ACCESSIBILITY)
@@ -91,7 +91,7 @@ class ValueWordsIT {
         return Files.writeString(folder.resolve(name), text);
     }
 
-    /** Name to value of every row below a heading. */
+    /** Returns a description list's values by name. */
     private static Map<String, String> rows(Locator list) {
         List<String> names = list.locator("dt").allInnerTexts();
         List<String> values = list.locator("dd").allInnerTexts();

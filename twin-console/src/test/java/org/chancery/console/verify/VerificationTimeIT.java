@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * How long a visitor's browser takes to check a receipt, and the page of a case, for the first time: each on a page just
- * loaded, with nothing remembered. Prints what it measured; how long it takes is no reason to fail.
+ * Measures a browser's first verification of a receipt and of a case page, each on a freshly loaded page. Prints the
+ * timings and never fails because of them.
  */
 @Tag(Suite.BENCHMARK)
 @Requires(Tool.CHROMIUM)

@@ -22,15 +22,14 @@ import java.util.stream.Collectors;
 import org.chancery.twin.Uplink;
 
 /**
- * A gateway at the roadside, which outlives the nodes of a cluster as docs/DEVICES.md tells it to: it keeps its keys, its
- * numbers and what is not acknowledged, and tries one node after the other. It does something only when it is {@linkplain
- * #tend tended}. For one thread.
+ * A roadside gateway that survives node failures as docs/DEVICES.md specifies: it keeps its keys, sequence numbers and
+ * unacknowledged messages, and tries each node in turn. It works only when {@linkplain #tend polled}. Not thread-safe.
  */
 public final class Cabinet implements AutoCloseable {
 
     public static final String NAME = "cabinet";
 
-    /** @param folder of that node's twin */
+    /** @param folder the directory of that node's twin */
     public record Door(URI broker, Path folder) {}
 
     private final Map<String, DeviceKey> keys = new HashMap<>();
@@ -45,7 +44,7 @@ public final class Cabinet implements AutoCloseable {
     private CompletableFuture<?> underWay;
     private int tries;
 
-    /** @param issued its own key, and those of its devices */
+    /** @param issued the keys of the gateway and its devices */
     public Cabinet(List<Door> doors, Map<String, String> issued, InstantSource clock, Uplink.Actuator actuator) {
         this.doors = doors;
         issued.forEach((id, key) -> keys.put(id, new DeviceKey(key)));
@@ -61,12 +60,16 @@ public final class Cabinet implements AutoCloseable {
                 .collect(Collectors.joining("\n")));
     }
 
-    /** Orders to these are lost from now on, and to no others. */
+    /** From now on, drops commands to exactly these devices. */
     public void cutOff(Set<String> devices) {
         cutOff = devices;
     }
 
-    /** Connects, obeys, and has one publish under way. @return whether all is acknowledged */
+    /**
+     * Connects, executes received commands and keeps one publish in flight.
+     *
+     * @return true if all messages are acknowledged
+     */
     public boolean tend() {
         if (underWay != null && underWay.isDone()) {
             if (!underWay.isCompletedExceptionally()) {
@@ -85,7 +88,11 @@ public final class Cabinet implements AutoCloseable {
         return unacknowledged.isEmpty();
     }
 
-    /** Publishes the oldest, and keeps it all the same. @return whether it was taken */
+    /**
+     * Publishes the oldest message but keeps it queued.
+     *
+     * @return true if the broker accepted it
+     */
     public boolean missAcknowledgement() {
         return connect()
                 && Site.publish(client, NAME, unacknowledged.element())

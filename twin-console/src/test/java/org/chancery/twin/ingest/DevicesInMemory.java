@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Devices;
 
-/** The register of devices without an engine, and without its refusals. */
+/** An in-memory device registry with no engine and no validation. */
 public final class DevicesInMemory implements Devices {
 
     private final SortedMap<String, Credential> all = new TreeMap<>();

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Devices, honest and otherwise, at the twin's own broker, over TLS. */
+/** Tests honest and misbehaving devices against the embedded broker, over TLS. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class IntakeTest {
 
@@ -277,7 +277,7 @@ class IntakeTest {
         return site.report(device, number, then, Map.of(Terms.OCCUPANCY, 11));
     }
 
-    /** As docs/DEVICES.md has it. */
+    /** Builds a clock message as specified in docs/DEVICES.md. */
     private String clock(String device, long number, Instant time) {
         String text = "clock " + device + " " + number + " " + time.toEpochMilli() + " {}";
         return site.keys.get(device).sign(text) + " " + text;
@@ -346,7 +346,7 @@ class IntakeTest {
             sent.add(publish(cabinet, GATEWAY, lines));
         }
         await("it holds back", () -> site.reception.standing().holdsBack());
-        site.connect(B); // takes several turns of the broker's thread
+        site.connect(B); // takes several iterations of the broker's event loop
         assertThat(sent).noneMatch(CompletableFuture::isDone);
         assertThat(site.reception.standing().waiting()).isLessThan(6_000);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With programs that know nothing of ours: Debian's Mosquitto, its clients, and openssl as docs/DEVICES.md uses it. */
+/** Tests with independent tools: Debian's Mosquitto, its clients, and openssl as used in docs/DEVICES.md. */
 @Requires({Tool.MOSQUITTO, Tool.OPENSSL})
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag(Suite.INTEROP)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Only a trusted reading of the ordered attribute and value, taken after the acknowledgement, confirms an order. */
+/** Only a trusted reading of the commanded attribute and value, taken after the acknowledgement, confirms a command. */
 class OpenOrderTest {
 
     private static final String DEVICE = "signal";

@@ -33,7 +33,7 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 import org.chancery.twin.TrialTwin;
 
-/** Three detectors that are neighbours and a signal, enrolled, before a real journal and the intakes of its nodes. */
+/** Three neighbouring detectors and a signal, all enrolled, with a real journal and an ingest pipeline per node. */
 final class Site implements AutoCloseable {
 
     static final Actor ADMIN = new Actor("p-admin", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
@@ -47,7 +47,7 @@ final class Site implements AutoCloseable {
     final DevicesInMemory devices = new DevicesInMemory();
     final Map<String, DeviceKey> keys = new HashMap<>();
 
-    /** Whoever takes it keeps the intake from committing. */
+    /** Acquiring this blocks the pipeline's commits. */
     final Semaphore commits = new Semaphore(1);
 
     final Path folder;
@@ -72,7 +72,7 @@ final class Site implements AutoCloseable {
         devices.issue(ADMIN, List.of(ids), gateway).forEach((id, key) -> keys.put(id, new DeviceKey(key)));
     }
 
-    /** Another node leads from now on, with an intake of its own. */
+    /** Makes a new node the leader, with its own ingest pipeline. */
     void failOver() {
         Reception old = reception;
         twin.loseQuorum();
@@ -89,7 +89,7 @@ final class Site implements AutoCloseable {
         await("it takes messages", () -> reception.standing().taking());
     }
 
-    /** Logs in at the twin's own broker. */
+    /** Logs in to the embedded broker. */
     Mqtt5AsyncClient connect(String login) {
         return connect(login, keys.get(login).password());
     }
@@ -112,7 +112,7 @@ final class Site implements AutoCloseable {
         return folder.resolve("broker.crt");
     }
 
-    /** Done when it is acknowledged. */
+    /** The returned future completes on acknowledgement. */
     static CompletableFuture<?> publish(Mqtt5AsyncClient client, String login, String... lines) {
         return client.publishWith()
                 .topic(Line.UP + login)
@@ -136,7 +136,7 @@ final class Site implements AutoCloseable {
         clock.set(clock.instant().plus(span));
     }
 
-    /** All that the intakes have committed. */
+    /** Returns all events of this type that the pipelines have committed. */
     <T> List<T> told(Class<T> kind) {
         return events.stream().filter(kind::isInstance).map(kind::cast).toList();
     }

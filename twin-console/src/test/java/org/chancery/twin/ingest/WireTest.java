@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The twin's own broker, spoken to byte by byte. Sections are those of MQTT 5. */
+/** Tests the embedded broker at byte level. Section numbers refer to MQTT 5. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WireTest {
 
@@ -141,7 +141,7 @@ class WireTest {
         assertThat(site.faults()).extracting(Fault::kind).doesNotContain(Fault.Kind.REPLAY);
     }
 
-    /** Lengths stay true, so each packet is whole, and the ping behind it is answered or the connection ended. */
+    /** Lengths are not altered, so each packet is complete: the following ping is answered or the connection closes. */
     @Test
     void noAlteredPacketLeavesAConnectionHangingOrTheIntakeStanding() throws IOException {
         long seed = Long.getLong("seed", 7);
@@ -170,7 +170,7 @@ class WireTest {
         assertThat(site.reception.standing().taking()).isTrue();
     }
 
-    /** The reason of the DISCONNECT that answers it. */
+    /** Sends the bytes and returns the reason code of the resulting DISCONNECT. */
     private static String farewell(byte[] bytes) throws IOException {
         try (Socket socket = logIn(A, "rude", 0)) {
             socket.getOutputStream().write(bytes);
@@ -191,11 +191,13 @@ class WireTest {
         Socket socket = tls.getSocketFactory()
                 .createSocket("127.0.0.1", site.reception.standing().broker().getPort());
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(15_000); // less than a stranger may dawdle
+        socket.setSoTimeout(15_000); // shorter than the broker's login timeout
         return socket;
     }
 
-    /** In hexadecimal; empty once it has hung up. All answers are shorter than 128 bytes. */
+    /**
+     * Returns the next packet in hexadecimal, or an empty string once disconnected. All responses are under 128 bytes.
+     */
     private static String next(Socket socket) throws IOException {
         try {
             byte[] head = socket.getInputStream().readNBytes(2);

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the city adds to the standard: readings and orders, who may do what, what is personal, and bounds. */
+/** Tests the city's additions to the standard: readings and commands, authorisation, personal data and limits. */
 class BrokerTest {
 
     private static final String HOME = "urn:ngsi-ld:Meter:home";

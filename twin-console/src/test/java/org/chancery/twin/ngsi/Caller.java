@@ -17,8 +17,8 @@ import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Somebody's program. Its JSON may have single quotes and bare names. What it expects need only be contained in an
- * answer, where {@code '*'} is anything and {@code '-'} nothing; arrays are compared whole and in order.
+ * An NGSI-LD test client. Its JSON may use single quotes and unquoted names. Expected JSON need only be contained in
+ * the response: {@code '*'} matches any value and {@code '-'} an absent one. Arrays are compared in full and in order.
  */
 record Caller(Ngsi ngsi, Actor actor) {
 
@@ -37,7 +37,7 @@ record Caller(Ngsi ngsi, Actor actor) {
         return new Caller(ngsi, other);
     }
 
-    /** @param line method, target and body; {@code raw:} before a body sends it as it is */
+    /** @param line the method, target and body; a body prefixed with {@code raw:} is sent unchanged */
     Response send(String line, Map<String, String> headers) {
         String[] parts = line.split(" ", 3);
         String body = parts.length < 3 ? "" : parts[2].startsWith("raw:") ? parts[2].substring(4) : strict(parts[2]);
@@ -62,7 +62,7 @@ record Caller(Ngsi ngsi, Actor actor) {
         expect(line, expected);
     }
 
-    /** @param expected a status, then perhaps an error type or JSON */
+    /** @param expected a status, optionally followed by an error type or JSON */
     static void check(Response response, String expected) {
         assertThat(fits(response, expected))
                 .as("%s%nshould be %s", response, expected)

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The test purposes 058 of ETSI's suite, notification by MQTT, against Debian's Mosquitto. */
+/** Runs test purposes 058 of the ETSI suite (notification by MQTT) against Debian's Mosquitto. */
 @Requires(Tool.MOSQUITTO)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag(Suite.INTEROP)
@@ -122,7 +122,7 @@ class MqttPublicationTest {
         assertThat(next().getTopic()).hasToString("city/halls");
     }
 
-    /** Whether that port is free on this machine is not for a test to say. */
+    /** Checks only the URI, because the default port may be in use on this machine. */
     @Test
     @DisplayName("058_01 (7.2) Without a port it goes to the default one")
     void withoutAPort() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Subscribers are told of readings, by the leader alone, at listed hosts alone, and nothing is lost in silence. */
+/** Only the leader notifies subscribers of readings, only at allowed hosts, and no loss goes unreported. */
 class NotifierTest {
 
     private static final String METER = "urn:ngsi-ld:Meter:street";

@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Subscribers by HTTP, one for each path. {@code /broken} fails, {@code /moved} redirects, {@code /slow} waits. */
+/** HTTP subscribers, one per path. {@code /broken} fails, {@code /moved} redirects and {@code /slow} blocks. */
 final class Receiver implements AutoCloseable {
 
     record Told(Headers headers, String body) {}

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Writes at the second node of a cluster, while the first leads. */
+/** Tests writes on the second node of a cluster while the first is the leader. */
 class RelayTest {
 
     private static final String CREATE = "POST /entities {id:'urn:x:a',type:'Hall'}";
@@ -50,7 +50,7 @@ class RelayTest {
         }
     }
 
-    /** Stands between the second node and what the first answers. */
+    /** Intercepts the second node's requests to the first. */
     private void onTheWay(String topic, UnaryOperator<UnaryOperator<byte[]>> between) {
         answerers.compute("voter-1" + topic, (same, answerer) -> between.apply(answerer));
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The test purposes of ETSI's NGSI-LD suite that apply to our subset, as {@code purposes.txt} tells them. */
+/** Runs the test purposes of ETSI's NGSI-LD suite that apply to the supported subset, from {@code purposes.txt}. */
 class TestPurposesTest {
 
     private static final String PROBE = "urn:x:p1";
@@ -81,7 +81,7 @@ class TestPurposesTest {
         city.clock.set(TrialCity.NOON);
     }
 
-    /** The first is what comes before each. */
+    /** The first section is the setup shared by all others. */
     private static List<List<String>> parts() throws IOException {
         try (InputStream file = TestPurposesTest.class.getResourceAsStream("purposes.txt")) {
             return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n= "))

@@ -16,7 +16,7 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.TrialTwin;
 import org.chancery.twin.rdf.CityGraph;
 
-/** A broker over the real journal, mirror and shapes, with a clock that stands at noon, and subscribers to call. */
+/** A broker on the real journal, read model and shapes, with a clock set to noon and HTTP subscribers. */
 final class TrialCity implements AutoCloseable {
 
     static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
@@ -51,12 +51,14 @@ final class TrialCity implements AutoCloseable {
         return new Reading(device, attribute, NOON.plusSeconds(60 * minute), value, 1000 + minute, quality);
     }
 
-    /** The member {@code notification} of a subscription. */
+    /** Returns the {@code notification} member of a subscription. */
     String to(String path) {
         return "notification:{endpoint:{uri:'http://" + receiver.host() + path + "'}}";
     }
 
-    /** Returns once all that has happened is sorted, and what was due is on its way: a later change has been told. */
+    /**
+     * Waits until all earlier changes have been processed and dispatched, by awaiting a later change's notification.
+     */
     void settle() throws InterruptedException {
         operator.expect(
                 "POST /subscriptions {id:'urn:x:last',type:'Subscription',entities:[{type:'Last'}]," + to("/last")

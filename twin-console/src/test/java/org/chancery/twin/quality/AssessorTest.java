@@ -140,7 +140,7 @@ class AssessorTest {
         assertThat(meter(2, 4, 1)).containsOnly(TRUSTED);
     }
 
-    /** The qualities that each minute's first reading goes through. */
+    /** Returns the qualities of each minute's first reading, without consecutive duplicates. */
     private static List<Quality> course(int minutes, IntFunction<List<Quality>> each) {
         List<Quality> course = new ArrayList<>();
         for (int minute = 0; minute < minutes; minute++) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The graph of the synthetic town. */
+/** Tests the knowledge graph of the synthetic city. */
 @TestInstance(Lifecycle.PER_CLASS)
 class CityGraphTest {
 
@@ -40,7 +40,7 @@ class CityGraphTest {
     @BeforeAll
     void describe(@TempDir Path folder) {
         twin = TrialTwin.start(folder, Clock.fixed(NOON, ZoneOffset.UTC));
-        twin.describe(town.subList(0, 100)); // some it finds, the others it is told of
+        twin.describe(town.subList(0, 100)); // the graph loads these at startup and receives the rest as events
         graph = new CityGraph(twin.journal(), twin.mirror(ControlRoom.TWIN));
         twin.describe(town.subList(100, town.size()));
     }

@@ -48,8 +48,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The query tests of W3C's suite for the SPARQL 1.1 Protocol, under their names there, with graphs of our own. With {@code
- * -Dchancery.w3c=FOLDER} ({@code sparql/sparql11/protocol} of w3c/rdf-tests) its manifest is run as well, as it is.
+ * Runs the query tests of the W3C SPARQL 1.1 Protocol suite, under their original names but with local graphs. With
+ * {@code -Dchancery.w3c=DIRECTORY} ({@code sparql/sparql11/protocol} of w3c/rdf-tests), the unmodified manifest is also
+ * run.
  */
 class ProtocolTest {
 
@@ -261,7 +262,7 @@ class ProtocolTest {
                 () -> assertThat(outcome(endpoint.answer(request))).matches(expected));
     }
 
-    /** As the suite tells answers apart; the body must be what its type says. */
+    /** Classifies a response as the suite does; the body must match its content type. */
     private static String outcome(Answer answer) {
         if (answer.status() != 200) {
             return answer.status() / 100 + "xx";

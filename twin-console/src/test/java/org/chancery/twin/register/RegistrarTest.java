@@ -31,7 +31,7 @@ import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.GeometryFactory;
 import org.locationtech.jts.geom.Point;
 
-/** What cases grant appears in the city. */
+/** Companies and licences granted by cases appear in the twin. */
 class RegistrarTest {
 
     private static final Instant NOON = Instant.parse("2026-12-01T04:00:00Z");
@@ -118,7 +118,7 @@ class RegistrarTest {
                 .containsExactlyInAnyOrder(Terms.COMPANY, Terms.LICENCE);
     }
 
-    /** {@code -Dchancery.towns=N} tries so many seeds. */
+    /** {@code -Dchancery.towns=N} sets the number of seeds. */
     @Test
     void theTownHasEveryAddressThatRegistrationAccepts() throws IOException {
         List<String> library;

@@ -24,7 +24,7 @@ import org.chancery.twin.Reading;
 import org.chancery.twin.Terms;
 import org.junit.jupiter.api.Test;
 
-/** What the shipped tables make of readings, minute by minute from noon in Shanghai. */
+/** Evaluates the bundled alert tables on readings, minute by minute from noon in Shanghai. */
 class RulesTest {
 
     private static final Instant NOON = Instant.parse("2027-03-01T04:00:00Z");
@@ -157,7 +157,7 @@ class RulesTest {
         }
     }
 
-    /** @return what stands at the end */
+    /** @return the alerts that are active at the end */
     private List<Alert> run(int minutes, IntFunction<Stream<Event>> events) {
         if (watch == null) {
             watch = new DryWatch(city, ShippedTables::decide, ZoneId.of("Asia/Shanghai"), now);

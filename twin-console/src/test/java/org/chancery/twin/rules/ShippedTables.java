@@ -12,7 +12,7 @@ import org.chancery.engine.TextHash;
 import org.chancery.engine.backtest.Question;
 import org.chancery.engine.conformance.Decision;
 
-/** The tables as they are shipped, asked as the engine asks them. */
+/** Evaluates the bundled decision tables as the engine does. */
 final class ShippedTables {
 
     private static final Map<List<Object>, Dispatch.Answer> ANSWERS = new ConcurrentHashMap<>();

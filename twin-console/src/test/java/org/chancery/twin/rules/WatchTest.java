@@ -49,7 +49,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From readings in the journal to alerts and cases in an engine, under the shipped tables; the cases only wait. */
+/**
+ * Tests the path from journal readings to alerts and cases in an engine, with the bundled tables. The cases only wait.
+ */
 class WatchTest {
 
     private static final SetClock CLOCK = new SetClock(Instant.parse("2027-03-01T04:00:00Z"));
@@ -267,7 +269,7 @@ class WatchTest {
         }
     }
 
-    /** A district whose station has reported this for half an hour. */
+    /** Creates a district whose station has reported this index for half an hour. */
     private static String air(String name, double index) {
         Entity district = Entity.of(Terms.DISTRICT, name);
         Entity station = Entity.of(Terms.AIR_STATION, name).linking(Terms.IN_DISTRICT, List.of(district.id()));

@@ -18,7 +18,7 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.Uplink.Report;
 import org.junit.jupiter.api.Test;
 
-/** The town where SUMO is not installed: recorded traffic, and all that does not depend on it. */
+/** Tests the simulation without SUMO: recorded traffic and everything that does not depend on it. */
 class LifeTest {
 
     private static final String ENTRY = Terms.id(Terms.DETECTOR, "A3B3");

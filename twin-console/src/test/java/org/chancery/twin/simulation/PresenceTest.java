@@ -114,7 +114,7 @@ class PresenceTest {
         }
     }
 
-    /** Straight into the journal; the broker has tests of its own. */
+    /** Writes directly to the journal; the broker is tested separately. */
     private final class Wire implements Intake, Uplink {
 
         Actuator actuator;

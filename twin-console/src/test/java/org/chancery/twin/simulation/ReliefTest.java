@@ -26,8 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The physics that the service ctt relies on, without the twin. {@code -Dchancery.seeds=1,2,3} tries other seeds, and
- * {@code -Dchancery.lag=SECONDS} another time from the jam to the orders.
+ * Tests the traffic behaviour that the traffic relief service relies on, without the twin.
+ * {@code -Dchancery.seeds=1,2,3} sets the seeds, and {@code -Dchancery.lag=SECONDS} the delay from the jam to the
+ * commands.
  */
 @Requires(Tool.SUMO)
 @Tag(Suite.INTEROP)
@@ -42,7 +43,7 @@ class ReliefTest {
     @TempDir
     Path folder;
 
-    /** @param jam second at which an entry was first as full as the table says; 0 if none was */
+    /** @param jam the second at which an entry detector first reached the table's threshold; 0 if none did */
     private record Rush(int jam, double fullest, List<Trip> trips) {
 
         double change(Rush other, Way way) {
@@ -92,7 +93,7 @@ class ReliefTest {
         assertThat(Trip.mean(aided.trips, Way.BUS)).isLessThan(Trip.mean(aided.trips, Way.CORRIDOR));
     }
 
-    /** Everybody who sets out in the first rush hour, until the last of them has arrived. */
+    /** Simulates until all trips that start in the first rush hour have finished. */
     private Rush rush(long seed, boolean congested, Plan plan) {
         try (Visit visit = Visit.simulated(folder.resolve(congested + "-" + plan), seed, congested)) {
             int jam = 0;

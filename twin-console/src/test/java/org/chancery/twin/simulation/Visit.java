@@ -17,16 +17,16 @@ import org.chancery.twin.TwinConfig;
 import org.chancery.twin.Uplink.Report;
 import org.chancery.twin.quality.Assessor;
 
-/** A small town, a clock of its own, and what a twin would make of its reports. */
+/** A small simulated city with its own clock and the twin's quality assessment of its reports. */
 final class Visit implements AutoCloseable {
 
-    /** Eight in the morning there. */
+    /** 08:00 local time. */
     static final Instant MORNING = Instant.parse("2027-01-04T00:00:00Z");
 
     final SetClock clock = new SetClock(MORNING);
     final Simulation town;
 
-    /** Those that a twin would not have trusted. */
+    /** The readings that a twin would not have trusted. */
     final List<Reading> doubted = new ArrayList<>();
 
     private final Assessor assessor;
@@ -45,7 +45,7 @@ final class Visit implements AutoCloseable {
         return new Visit(Path.of("unused"), 1, true, Optional.empty());
     }
 
-    /** One step, so much later. */
+    /** Advances the clock and runs one simulation step. */
     List<Report> after(Duration span) {
         clock.set(clock.instant().plus(span));
         List<Report> reports = town.step();

@@ -46,7 +46,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.operaton.bpm.engine.ManagementService;
 
-/** The shipped models with the real topics, on a real engine. After each story the witnesses' judge reads the ledger. */
+/**
+ * Runs the bundled models with the real job handlers on a real engine. The conformance checker reads the ledger after
+ * each test.
+ */
 class CityCasesTest {
 
     private static final Actor OPERATOR = clerk("city");
@@ -255,7 +258,7 @@ class CityCasesTest {
         work();
     }
 
-    /** As the {@link Worker} does, but on this thread and until nothing is left. */
+    /** Runs jobs like the {@link Worker}, but on this thread and until none are left. */
     private static void work() {
         List<Job> jobs;
         do {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The topics by themselves, without an engine. */
+/** Tests the job handlers without an engine. */
 class CityTopicsTest {
 
     private static final Map<String, String> PROPERTIES = Map.of(

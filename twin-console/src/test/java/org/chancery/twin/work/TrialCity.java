@@ -27,7 +27,7 @@ import org.chancery.twin.Terms;
 import org.chancery.twin.TrialTwin;
 import org.chancery.twin.rdf.CityGraph;
 
-/** The synthetic town in a real journal and graph, whose devices do at once what they are told, unless they are to fail. */
+/** The synthetic city in a real journal and graph. Its devices execute commands immediately unless set to fail. */
 final class TrialCity implements Commands, Forecasts, AutoCloseable {
 
     static final String CORRIDOR = SyntheticCity.CORRIDOR;
@@ -35,12 +35,12 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
     final SetClock clock;
     final TrialTwin twin;
 
-    /** By device, why its orders are not applied. */
+    /** The failure reason for each device that does not apply commands. */
     final Map<String, String> failing = new ConcurrentHashMap<>();
 
     final AtomicInteger sent = new AtomicInteger();
 
-    /** C is the quickest, at the cost of cross traffic. */
+    /** Plan C is the fastest, at the cost of cross traffic. */
     volatile List<Outcome> forecast = List.of(
             new Outcome(Plan.NONE, 750, 180, 700),
             new Outcome(Plan.A, 390, 184, 400),
@@ -60,7 +60,7 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
         return new CityTopics(twin.journal(), twin.mirror(), graph, this, this, clock).all(room);
     }
 
-    /** Ids of the entities of a type that link to another. */
+    /** Returns the ids of the entities of this type that link to the given entity. */
     List<String> linked(String type, String relationship, String to) {
         return twin.mirror().now().ofType(type).stream()
                 .filter(entity -> entity.links(relationship).contains(to))
@@ -72,7 +72,7 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
         return linked(type, Terms.ON_CORRIDOR, CORRIDOR);
     }
 
-    /** One that has air stations. */
+    /** Returns a district that has air stations. */
     String district() {
         return twin.mirror().now().ofType(Terms.AIR_STATION).stream()
                 .flatMap(station -> station.links(Terms.IN_DISTRICT).stream())
@@ -84,7 +84,7 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
         clock.set(clock.instant().plus(time));
     }
 
-    /** A second ago, from each. */
+    /** Reports the values from each device, dated one second ago. */
     void report(List<String> devices, Quality quality, Map<String, Object> values) {
         Instant at = clock.instant().minusSeconds(1);
         twin.journal()
@@ -94,7 +94,7 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
                         .toList());
     }
 
-    /** @param seconds on each of the corridor's roads */
+    /** @param seconds the travel time on each of the corridor's roads */
     void traffic(Quality quality, double occupancy, double flow, double seconds) {
         report(
                 onCorridor(Terms.DETECTOR),
@@ -102,7 +102,7 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
                 Map.of(Terms.OCCUPANCY, occupancy, Terms.FLOW, flow, Terms.TRAVEL_TIME, seconds));
     }
 
-    /** So many hours pass, in each of which one station of the district reports this index. */
+    /** Advances by this many hours; one of the district's stations reports this index every hour. */
     void air(int hours, double index) {
         String station =
                 linked(Terms.AIR_STATION, Terms.IN_DISTRICT, district()).getFirst();
@@ -114,7 +114,7 @@ final class TrialCity implements Commands, Forecasts, AutoCloseable {
         twin.journal().append(readings);
     }
 
-    /** The different values that these devices report. */
+    /** Returns the distinct values that these devices report. */
     Set<Object> reported(List<String> devices, String attribute) {
         return devices.stream()
                 .flatMap(device ->

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The worker against an engine whose answers the test gives. What the real one does with them, DispatchTest says. */
+/** Tests the worker against a stub engine. The real engine's side is covered in the engine module. */
 @Timeout(30)
 class WorkerTest {
 
@@ -161,7 +161,7 @@ class WorkerTest {
                 goOn.acquire();
             } catch (InterruptedException closing) {
                 told.add("ended");
-                goOn.release(); // for a commit that lasts until then
+                goOn.release(); // releases a commit that is blocked until now
                 throw new IllegalStateException(closing);
             }
         }
@@ -182,7 +182,7 @@ class WorkerTest {
             told.add(method.getName() + " " + element + (with[1] instanceof String reason ? ": " + reason : ""));
             if (element.equals("committing")) {
                 goOn.acquire();
-                Thread.sleep(50); // which an interruption would end
+                Thread.sleep(50); // an interrupt would abort this
                 told.add("committed");
             }
             return null;

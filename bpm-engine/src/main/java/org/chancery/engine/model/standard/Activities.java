@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §10.3: an activity says what is done, in a way that the engine knows. */
+/** Checks that activities have an implementation that the engine supports (§10.3). */
 final class Activities {
 
     private static final List<String> WORK =
@@ -40,16 +40,16 @@ final class Activities {
         }
     }
 
-    /** Whether a task, or the definition of a message that is thrown, names anything to be done. */
+    /** Returns whether a task or a thrown message's definition specifies an implementation. */
     static boolean namesWork(Element at) {
         return WORK.stream()
                         .anyMatch(name -> Bpmn.extension(at, name)
                                 .filter(value -> !value.isBlank())
                                 .isPresent())
-                || Bpmn.all(at).anyMatch(part -> Bpmn.isExtension(part, "connector")); // refused as such
+                || Bpmn.all(at).anyMatch(part -> Bpmn.isExtension(part, "connector")); // connectors are rejected by another rule
     }
 
-    /** §10.5.2: a process that is called begins at a start event without a trigger. */
+    /** §10.5.2: a called process must have a start event without a trigger. */
     private static void called(Node call, Faults faults) {
         call.scope()
                 .file()
@@ -58,7 +58,7 @@ final class Activities {
                 .ifPresent(process -> faults.add(call, "bpmn.called-start"));
     }
 
-    /** §10.4.1: the engine moves no data along an association. One that only shows a document does no harm. */
+    /** §10.4.1: the engine does not move data along associations. Purely illustrative ones are allowed. */
     private static void data(Element association, Faults faults) {
         List<String> parts =
                 Bpmn.children(association).map(Element::getLocalName).toList();

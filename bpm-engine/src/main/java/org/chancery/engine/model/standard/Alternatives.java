@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Whether conditions evidently leave no case out, so that nobody need be asked for a default. */
+/** Detects conditions that are obviously exhaustive, so that no default flow is needed. */
 public final class Alternatives {
 
-    /** Conditions that do nothing but compare one variable with these texts. */
+    /** Conditions that only compare one variable with these strings. */
     public record Among(String variable, Set<String> texts) {}
 
     private static final int LONGEST = 1_000;
@@ -35,11 +35,11 @@ public final class Alternatives {
         }
         List<String> plain = conditions.stream().map(Alternatives::plain).toList();
         return plain.stream().anyMatch(one -> denials(one).anyMatch(plain::contains))
-                || !ofOneName(plain, NAMED_VALUE).isEmpty() // ChoiceRule asks the form or table for more
+                || !ofOneName(plain, NAMED_VALUE).isEmpty() // the gateway coverage rule checks the values
                 || coverAllNumbers(ofOneName(plain, THRESHOLD));
     }
 
-    /** Empty if any of the conditions asks something else. */
+    /** Returns the variable and the strings it is compared with; empty if any condition has another form. */
     public static Optional<Among> among(List<String> conditions) {
         List<Matcher> read = areTooMuch(conditions)
                 ? List.of()
@@ -71,7 +71,7 @@ public final class Alternatives {
                 .filter(denial -> !denial.equals(text));
     }
 
-    /** Empty unless all are of this form, and ask the same variable. */
+    /** Returns the matches; empty unless all conditions match the pattern and test the same variable. */
     private static List<Matcher> ofOneName(List<String> conditions, Pattern form) {
         List<Matcher> read =
                 conditions.stream().map(form::matcher).filter(Matcher::matches).toList();

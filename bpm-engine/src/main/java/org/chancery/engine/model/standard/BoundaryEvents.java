@@ -2,7 +2,7 @@ package org.chancery.engine.model.standard;
 
 import java.util.Optional;
 
-/** §10.5.4: a boundary event sits on an activity of its own scope. */
+/** Checks that a boundary event is attached to an activity in its own scope (§10.5.4). */
 final class BoundaryEvents {
 
     private BoundaryEvents() {}
@@ -13,7 +13,7 @@ final class BoundaryEvents {
             if (host.isEmpty()) {
                 faults.add(event, "bpmn.boundary-host");
             } else if (host.get().isEventSubProcess()) {
-                faults.add(event, "bpmn.boundary-on-handler"); // §10.3.5: it is no part of the normal flow
+                faults.add(event, "bpmn.boundary-on-handler"); // §10.3.5: it is not part of the normal flow
             } else if (host.get().isCompensationHandler()) {
                 faults.add(event, "unrunnable.boundary-on-compensation");
             } else if (event.has("escalation") && !mayEscalate(host.get())) {

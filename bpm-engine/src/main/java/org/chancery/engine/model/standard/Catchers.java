@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** §10.5.1, §10.5.6: what is thrown has one catcher. Of two that wait for the same, the engine serves one or neither. */
+/** Checks that each trigger has one catch event (§10.5.1, §10.5.6). With two, the engine fires one or neither. */
 final class Catchers {
 
     private static final Map<String, String> TOLD_BY =
@@ -39,7 +39,7 @@ final class Catchers {
                 .forEach(event -> faults.add(event, "unrunnable.same-trigger"));
     }
 
-    /** What this scope and those around it catch. */
+    /** Returns the triggers caught by this scope and its enclosing scopes. */
     private static Set<String> caught(Scope scope) {
         Set<String> caught =
                 scope.holder().map(holder -> caught(holder.scope())).orElseGet(HashSet::new);
@@ -49,7 +49,7 @@ final class Catchers {
         return caught;
     }
 
-    /** The trigger, a blank, and its name or code; without a code, an error or escalation is any. */
+    /** Returns keys of trigger type, space, and name or code. An error or escalation without a code matches any. */
     private static Stream<String> awaited(Node event) {
         return event.definitions().stream()
                 .filter(definition -> TOLD_BY.containsKey(Node.trigger(definition)))

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
-/** §10.7: what undoes an activity, and what asks for that. */
+/** Checks compensation handlers and the events that trigger them (§10.7). */
 final class Compensation {
 
     private Compensation() {}
@@ -51,7 +51,7 @@ final class Compensation {
         }
     }
 
-    /** The engine knows one way to undo an activity, and none to undo a whole process. */
+    /** The engine supports one compensation handler per activity, and none for a whole process. */
     private static void ways(Scope scope, Faults faults) {
         Stream<Node> outside = scope.holder().stream().flatMap(holder -> holder.boundary().stream());
         if (scope.holder().isEmpty()) {

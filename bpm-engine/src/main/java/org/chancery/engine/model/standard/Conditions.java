@@ -1,6 +1,6 @@
 package org.chancery.engine.model.standard;
 
-/** §8.4.13, §10.6.2: which flows have a condition, which have none, and which one is the default. */
+/** Checks the use of conditions and default flows (§8.4.13, §10.6.2). */
 final class Conditions {
 
     private Conditions() {}
@@ -38,7 +38,7 @@ final class Conditions {
         return source.is("parallelGateway") || source.is("eventBasedGateway") || source.is("startEvent");
     }
 
-    /** §13.4.2: where no condition holds and there is no default, the case fails. */
+    /** §13.4.2: the case fails if no condition is true and there is no default flow. */
     private static boolean mayLeaveNoWay(Node node) {
         return node.outgoing().size() > 1
                 && !takesNoCondition(node)

@@ -2,7 +2,7 @@ package org.chancery.engine.model.standard;
 
 import java.util.Optional;
 
-/** §10.3, §10.5.2 to §10.5.4: which nodes must have sequence flows in and out, and which must have none. */
+/** Checks for missing and forbidden incoming and outgoing flows (§10.3, §10.5.2 to §10.5.4). */
 final class Connections {
 
     private Connections() {}
@@ -17,7 +17,7 @@ final class Connections {
             if (!node.outgoing().isEmpty()) {
                 noWayOut(node).ifPresent(code -> faults.add(node, code));
             }
-            // without start and end events, activities and gateways may begin and end by themselves
+            // without start and end events, activities and gateways start and end implicitly
             boolean unentered = node.incoming().isEmpty()
                     && noWayIn(node).isEmpty()
                     && !node.says("instantiate")
@@ -34,7 +34,7 @@ final class Connections {
         }
     }
 
-    /** Why no sequence flow may enter it, if none may. */
+    /** Returns the error code if the node must not have incoming flows. */
     private static Optional<String> noWayIn(Node node) {
         if (node.is("startEvent")) {
             return Optional.of("bpmn.into-start");

@@ -5,19 +5,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * §13.4.1: a parallel gateway waits for a token on each incoming flow. Named is only a join at which that can never be;
- * whatever depends on a case's data is left to scenarios.
+ * Reports parallel joins that can never receive a token on every incoming flow (§13.4.1). Deadlocks that depend on case
+ * data are left to scenario tests.
  */
 final class Deadlocks {
 
-    /** Nodes that are followed back from a join. */
+    /** Maximum number of nodes to trace back from a join. */
     private static final int FARTHEST = 200;
 
     private Deadlocks() {}
 
     static void check(Scope scope, Faults faults) {
         if (!scope.has("startEvent")) {
-            return; // each node without a way in gets a token
+            return; // every node without an incoming flow gets a token
         }
         Graph graph = new Graph(scope);
         Set<Node> forked =
@@ -29,7 +29,7 @@ final class Deadlocks {
                 .forEach(join -> faults.add(join, "unrunnable.deadlock"));
     }
 
-    /** Whether one token may become two. */
+    /** Returns whether the node can split a token. */
     private static boolean forks(Node node) {
         return node.outgoing().size() > 1 && !chooses(node)
                 || node.boundary().stream().anyMatch(event -> !event.interrupts());
@@ -39,12 +39,12 @@ final class Deadlocks {
         return node.is("exclusiveGateway") || node.is("eventBasedGateway");
     }
 
-    /** Whether it may give off more than one token in the life of its scope. */
+    /** Returns whether the node can emit more than one token per instance of its scope. */
     private static boolean mayRepeat(Node node) {
         return node.incoming().size() > 1 && !node.is("parallelGateway") || !node.interrupts() || node.has("link");
     }
 
-    /** Whether two of its flows come straight from different ways out of a choice that is made once. */
+    /** Returns whether two incoming flows come directly from different branches of a choice that is made only once. */
     private static boolean joinsOneChoice(Node join, Set<Node> repeated) {
         Map<Node, Flow> taken = new HashMap<>();
         for (Flow incoming : join.incoming()) {

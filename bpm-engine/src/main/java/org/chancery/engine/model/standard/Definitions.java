@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** One BPMN file (§8.2.1), with its elements by their ids. */
+/** A BPMN file (§8.2.1), with its elements indexed by id. */
 final class Definitions {
 
     private final Element root;
@@ -31,7 +31,7 @@ final class Definitions {
         processes().forEach(process -> enter(new Scope(this, process, Optional.empty())));
     }
 
-    /** Extensions have ids and names of their own, which mean nothing to the standard. */
+    /** Skips extensions, whose ids and names have no meaning in the standard. */
     private void collect(Element at) {
         if (!Bpmn.is(at, "extensionElements")) {
             elements.add(at);
@@ -61,7 +61,7 @@ final class Definitions {
         return root;
     }
 
-    /** All but extensions, in the order of the text. */
+    /** Returns all elements except extensions, in document order. */
     List<Element> elements() {
         return elements;
     }
@@ -78,7 +78,7 @@ final class Definitions {
         return find(reference).map(scopes::get);
     }
 
-    /** The ids at which the associations from an element end. */
+    /** Returns the target ids of the associations from an element. */
     List<String> associated(String id) {
         return associations.getOrDefault(id, List.of());
     }
@@ -96,7 +96,7 @@ final class Definitions {
         return reference.substring(reference.indexOf(':') + 1).strip();
     }
 
-    /** Whether a reference may mean something in an imported file, of which nothing is known here. */
+    /** Returns whether a reference may point into an imported file, which cannot be checked. */
     boolean isImported(Element at, String reference) {
         int colon = reference.indexOf(':');
         return imports
@@ -106,14 +106,14 @@ final class Definitions {
                                 reference.substring(0, colon).strip()));
     }
 
-    /** Whether any of its processes is to be run. */
+    /** Returns whether any process is executable. */
     boolean runs() {
         return runs;
     }
 
     /**
-     * Whether it lies in a partner's process beside one that is run. In a file where nothing is run nothing is only drawn:
-     * whoever deploys that wants to know what could not run.
+     * Returns whether the element is in a non-executable process next to an executable one. If no process is
+     * executable, all are checked fully, so that the user learns what would not run.
      */
     boolean isOnlyDrawn(Element part) {
         return runs
@@ -122,7 +122,7 @@ final class Definitions {
                         .isPresent();
     }
 
-    /** The process that it lies within. */
+    /** Returns the enclosing process. */
     static Optional<Element> processOf(Element part) {
         for (Element at = part; at.getParentNode() instanceof Element parent; at = parent) {
             if (Bpmn.is(parent, "process")) {

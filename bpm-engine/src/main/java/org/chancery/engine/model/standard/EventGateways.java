@@ -2,7 +2,7 @@ package org.chancery.engine.model.standard;
 
 import java.util.Set;
 
-/** §10.6.6: what an event-based gateway waits for. */
+/** Checks the targets of event-based gateways (§10.6.6). */
 final class EventGateways {
 
     private static final Set<String> AWAITED = Set.of("message", "timer", "signal", "conditional");

@@ -7,10 +7,10 @@ import java.util.Set;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** What the rules found in one file, each once, at the element that an analyst can click on. */
+/** Collects the distinct findings of one file, each at an element that an analyst can select in the diagram. */
 final class Faults {
 
-    /** Characters of a model's own text that a finding quotes. */
+    /** Maximum number of characters of model text quoted in a finding. */
     private static final int QUOTED = 80;
 
     private static final Set<String> HOLDERS = Set.of(
@@ -41,7 +41,7 @@ final class Faults {
         add(at, code, Map.of());
     }
 
-    /** @param value what the text of the code calls {@code {value}} */
+    /** @param value replaces {@code {value}} in the message */
     void add(Element at, String code, String value) {
         String quoted = value.codePoints().count() > QUOTED
                 ? value.substring(0, value.offsetByCodePoints(0, QUOTED)) + "…"

@@ -7,7 +7,7 @@ import org.w3c.dom.Element;
 /**
  * A sequence flow (§8.4.13).
  *
- * @param source empty unless it is a node of the flow's own scope; so is the target
+ * @param source empty unless it is a node in the flow's own scope; likewise the target
  */
 record Flow(Element element, Optional<Node> source, Optional<Node> target) {
 

@@ -4,22 +4,24 @@ import org.camunda.feel.api.FeelEngineApi;
 import org.camunda.feel.api.FeelEngineBuilder;
 import org.w3c.dom.Element;
 
-/** §8.4.6: an expression can be read. The engine finds out only when the first case comes to it. */
+/** Checks the syntax of expressions (§8.4.6). The engine would fail only when the first case evaluates them. */
 final class Formulas {
 
-    /** FEEL's parser goes back over what stands in brackets, in time that grows as a power of their depth. */
+    /** The FEEL parser backtracks over brackets, which takes time exponential in their depth. */
     private static final int MOST_BRACKETS = 4;
 
     private static final int LONGEST = 1_000;
 
-    /** Loaded with the first condition in FEEL: it takes a second. */
+    /** Loaded lazily, because it takes a second. */
     private static final class Parser {
         static final FeelEngineApi FEEL = FeelEngineBuilder.forJava().build();
     }
 
     private Formulas() {}
 
-    /** Of a flow or a conditional event. Other languages than these two are refused as scripts. */
+    /**
+     * Checks the condition of a flow or conditional event. Languages other than JUEL and FEEL are rejected elsewhere.
+     */
     static void condition(Element condition, Faults faults) {
         String text = condition.getTextContent().strip();
         String language = condition.getAttribute("language");
@@ -32,7 +34,7 @@ final class Formulas {
         }
     }
 
-    /** Whatever stands around or between {@code ${…}} makes the result a text. */
+    /** Any text around or between {@code ${…}} makes the result a string. */
     static boolean isOneExpression(String text) {
         return (text.startsWith("${") || text.startsWith("#{")) && text.endsWith("}") && !isComputed(text.substring(2));
     }

@@ -1,6 +1,6 @@
 package org.chancery.engine.model.standard;
 
-/** §8.4.9, §10.6.1: a gateway splits or joins, as its direction says. */
+/** Checks that a gateway splits or joins according to its direction (§8.4.9, §10.6.1). */
 final class Gateways {
 
     private Gateways() {}

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The ways that a token can take in a scope: along flows, off a boundary, and from link to link. */
+/** The paths that a token can take in a scope: sequence flows, boundary events and links. */
 final class Graph {
 
     private final Map<Node, List<Node>> next = new HashMap<>();
@@ -37,12 +37,12 @@ final class Graph {
         return next.getOrDefault(node, List.of());
     }
 
-    /** These nodes, and all that can be reached from them. */
+    /** Returns these nodes and all nodes reachable from them. */
     Set<Node> from(Stream<Node> nodes) {
         return closure(nodes, next);
     }
 
-    /** These nodes, and all from which one of them can be reached. */
+    /** Returns these nodes and all nodes from which one of them is reachable. */
     Set<Node> towards(Stream<Node> nodes) {
         return closure(nodes, previous);
     }

@@ -5,7 +5,7 @@ import java.util.Set;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §8.3.1: an id names one element. Records name a step by its id, so each step has one. */
+/** Checks that ids are unique (§8.3.1) and that every step has one, since records identify steps by id. */
 final class Ids {
 
     private Ids() {}
@@ -20,7 +20,7 @@ final class Ids {
             if (id.isBlank() && (Node.isFlowNode(at) || Bpmn.is(at, "process"))) {
                 faults.add(at, "unrunnable.no-id", at.getLocalName());
             }
-            // Operaton drops the spaces; what reads the file beside it, for duties or for witnesses, would not
+            // Operaton trims ids, but the authorisation and conformance checks that also parse the file do not
             if (!id.isBlank() && !id.equals(id.strip())) {
                 faults.add(at, "unrunnable.padded-id", id.strip());
             }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §10.5.4, §10.5.5: a link that is thrown lands at one link of that name, in the same scope. */
+/** Checks that a link throw event has one matching catch event in the same scope (§10.5.4, §10.5.5). */
 final class Links {
 
     private Links() {}
@@ -37,7 +37,7 @@ final class Links {
                 }));
     }
 
-    /** The standard also lets a link name the definition at which it lands. */
+    /** The standard also allows a link to reference its target definition. */
     private static Optional<Node> target(Node thrown) {
         Definitions file = thrown.scope().file();
         return thrown.definition("link").stream()
@@ -51,7 +51,7 @@ final class Links {
                 .findFirst();
     }
 
-    /** The engine keeps one table of links for a whole file. */
+    /** The engine resolves link names per file, not per scope. */
     static void across(Definitions file, Faults faults) {
         Set<String> seen = new HashSet<>();
         for (Scope scope : file.scopes()) {
@@ -63,7 +63,7 @@ final class Links {
         }
     }
 
-    /** The first link that catches, for each name. */
+    /** Returns the first link catch event for each name. */
     static Map<String, Node> landings(Scope scope) {
         Map<String, Node> landings = new LinkedHashMap<>();
         scope.all("intermediateCatchEvent")

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
-/** All rules of this package over one BPMN file. It needs no engine; for any thread. */
+/** Applies all lint rules to one BPMN file. Needs no engine. Thread-safe. */
 public final class Lint {
 
     private static final List<BiConsumer<Definitions, Faults>> OF_THE_FILE =
@@ -34,8 +34,8 @@ public final class Lint {
     private final List<Finding> findings;
 
     /**
-     * @param name of the file
-     * @param root its document element, no deeper than the stack allows
+     * @param name the file name
+     * @param root the document element; its depth must be bounded, because traversal is recursive
      */
     public Lint(String name, Element root) {
         Definitions file = new Definitions(root);
@@ -45,7 +45,7 @@ public final class Lint {
         findings = faults.findings();
     }
 
-    /** Whether the engine takes this {@code <process>} for one to be run. */
+    /** Returns whether the engine treats this {@code <process>} as executable. */
     public static boolean isExecutable(Element process) {
         return "true".equals(process.getAttribute("isExecutable").strip());
     }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §10.3.8: an activity that is repeated says how often. */
+/** Checks that a repeated activity specifies its number of instances (§10.3.8). */
 final class Loops {
 
     private Loops() {}
@@ -37,7 +37,7 @@ final class Loops {
         count.filter(text -> !text.matches("\\d{1,9}") && !Formulas.isComputed(text))
                 .ifPresent(text -> faults.add(loop, "unrunnable.count", text));
         text(loop, "completionCondition")
-                .filter(text -> !Formulas.isOneExpression(text)) // whatever language it names
+                .filter(text -> !Formulas.isOneExpression(text)) // regardless of the declared language
                 .ifPresent(text -> faults.add(loop, "unrunnable.completion", text));
         if (!Set.of("", "All").contains(loop.getAttribute("behavior"))) {
             faults.add(loop, "unrunnable.loop-ignored", "behavior");

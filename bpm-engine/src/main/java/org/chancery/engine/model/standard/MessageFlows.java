@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §7.6.2, §9.4: a message goes from one pool to another, from what can send it to what can receive it. */
+/** Checks that a message flow connects a valid sender and receiver in different pools (§7.6.2, §9.4). */
 final class MessageFlows {
 
     private MessageFlows() {}
@@ -40,7 +40,7 @@ final class MessageFlows {
                         .isPresent();
     }
 
-    /** A pool is told by its process, and one without a process by itself. */
+    /** A pool is identified by its process or, if it has none, by its participant. */
     private static Optional<Element> pool(Definitions file, Element end) {
         return Bpmn.is(end, "participant")
                 ? file.find(end.getAttribute("processRef")).or(() -> Optional.of(end))

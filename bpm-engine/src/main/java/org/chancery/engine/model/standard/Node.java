@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** An activity, event or gateway with what is connected to it. Compared by identity: ids may be missing or doubled. */
+/** An activity, event or gateway with its connections. Compared by identity, since ids may be missing or duplicated. */
 final class Node {
 
     private static final Set<String> SUB_PROCESSES = Set.of("subProcess", "transaction", "adHocSubProcess");
@@ -51,7 +51,7 @@ final class Node {
                 && Stream.of(TASKS, SUB_PROCESSES, EVENTS, GATEWAYS).anyMatch(kind -> kind.contains(at.getLocalName()));
     }
 
-    /** What a definition is of, e.g. {@code timer}. */
+    /** Returns the trigger type of an event definition, e.g. {@code timer}. */
     static String trigger(Element definition) {
         return definition.getLocalName().replace(DEFINITION, "");
     }
@@ -72,12 +72,12 @@ final class Node {
         return element.getLocalName();
     }
 
-    /** Empty text if there is none. */
+    /** Returns the attribute's value, or an empty string. */
     String attribute(String name) {
         return element.getAttribute(name).strip();
     }
 
-    /** Whether a boolean attribute is written, and true as XML Schema reads it. */
+    /** Returns whether a boolean attribute is present and true according to XML Schema. */
     boolean says(String name) {
         return attribute(name).equals("true") || attribute(name).equals("1");
     }
@@ -114,7 +114,7 @@ final class Node {
         return is("endEvent") || is("intermediateThrowEvent");
     }
 
-    /** Of a boundary event, or the start of an event subprocess. */
+    /** Applies to boundary events and the start events of event subprocesses. */
     boolean interrupts() {
         String name = is("boundaryEvent") ? "cancelActivity" : "isInterrupting";
         return attribute(name).isEmpty() || says(name);
@@ -149,12 +149,12 @@ final class Node {
         return outgoing.stream().flatMap(flow -> flow.target().stream());
     }
 
-    /** The events attached to it. */
+    /** Returns the attached events. */
     List<Node> boundary() {
         return boundary;
     }
 
-    /** What a boundary event is attached to, if that lies in the same scope. */
+    /** Returns the activity that this boundary event is attached to, if it is in the same scope. */
     Optional<Node> host() {
         return is("boundaryEvent") ? scope.node(attribute("attachedToRef")) : Optional.empty();
     }

@@ -4,8 +4,8 @@ import java.util.Set;
 import org.chancery.engine.model.Bpmn;
 
 /**
- * §13.3.1: a token can come to each node, and go on from it to an end. What lies behind a loose end is not named again:
- * {@link Connections} has named that.
+ * Checks that every node is reachable and can reach an end (§13.3.1). Nodes behind a missing connection are not
+ * reported, since {@link Connections} reports the cause.
  */
 final class Paths {
 
@@ -30,7 +30,7 @@ final class Paths {
             if (reached.contains(node)
                     && !ending.contains(node)
                     && node.incoming().size() > 1) {
-                // a loop that waits can be ended from outside; one that does not would hold its transaction for ever
+                // a loop with a wait state can be ended externally; one without would never leave its transaction
                 faults.add(node, pausing.contains(node) ? "advice.no-way-out" : "unrunnable.endless");
             }
         }

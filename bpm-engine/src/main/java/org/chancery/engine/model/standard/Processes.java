@@ -3,7 +3,7 @@ package org.chancery.engine.model.standard;
 import java.util.Set;
 import org.chancery.engine.model.Bpmn;
 
-/** §10.1: a file is deployed for the processes that it runs. The engine passes over all others without a word. */
+/** Checks that a file has executable processes (§10.1). The engine silently ignores all others. */
 final class Processes {
 
     private static final Set<String> CHOREOGRAPHY = Set.of("choreographyTask", "subChoreography", "callChoreography");

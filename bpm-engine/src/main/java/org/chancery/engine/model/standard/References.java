@@ -7,15 +7,14 @@ import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
 /**
- * §15.3.2: what a reference names is there, and of the right kind. The engine follows few references and overlooks the
- * others. Flows and boundary events have rules of their own; errors, forms, decisions and called processes are looked up
- * by the rules that confine a model.
+ * Checks that references resolve to elements of the right type (§15.3.2); the engine ignores most of them. Flows and
+ * boundary events have their own rules. The deployment rules check errors, forms, decisions and called processes.
  */
 final class References {
 
     private static final Predicate<Element> ANY = at -> true;
 
-    /** By the name of the attribute or child element that refers. */
+    /** The expected target type, by name of the referring attribute or child element. */
     private static final Map<String, Predicate<Element>> KINDS = Map.ofEntries(
             Map.entry("messageRef", kind("message")),
             Map.entry("inMessageRef", kind("message")),
@@ -73,14 +72,14 @@ final class References {
         }
     }
 
-    /** The engine reads the shapes of a drawing only if it finds what the drawing is of. */
+    /** The engine reads a diagram's shapes only if the diagram's own element exists. */
     private static String shape(Definitions file, Element at) {
         boolean read = at.getParentNode() instanceof Element plane
                 && file.find(plane.getAttribute("bpmnElement")).isPresent();
         return read ? "unrunnable.stale-shape" : "advice.stale-drawing";
     }
 
-    /** Tools write {@code xsd:string} where an item's definition belongs, without an import. */
+    /** Some tools write {@code xsd:string} in place of an item definition, without an import. */
     private static boolean isType(String name, String reference) {
         return name.startsWith("item") && reference.contains(":");
     }

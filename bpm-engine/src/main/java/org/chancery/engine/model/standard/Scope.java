@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** What lies directly in a process or subprocess (§8.4.8), as a graph. */
+/** The direct children of a process or subprocess (§8.4.8), as a graph. */
 final class Scope {
 
     private final Definitions file;
@@ -51,7 +51,7 @@ final class Scope {
         return element;
     }
 
-    /** The subprocess as a node of the scope around it; empty for a process. */
+    /** Returns the subprocess as a node of its enclosing scope; empty for a process. */
     Optional<Node> holder() {
         return holder;
     }
@@ -73,7 +73,7 @@ final class Scope {
         return all(kind).findAny().isPresent();
     }
 
-    /** Of this scope only. */
+    /** Finds a node in this scope only. */
     Optional<Node> node(String reference) {
         return Optional.ofNullable(byId.get(Definitions.local(reference)));
     }
@@ -82,7 +82,7 @@ final class Scope {
         return holder.filter(Node::isEventSubProcess).isPresent();
     }
 
-    /** Whether it can be begun without a trigger. */
+    /** Returns whether the scope has a plain or implicit start. */
     boolean beginsUnasked() {
         return starts.isEmpty()
                 || starts.stream().anyMatch(start -> start.definitions().isEmpty());
@@ -92,7 +92,7 @@ final class Scope {
         return Bpmn.is(element, "adHocSubProcess");
     }
 
-    /** The start events of the event subprocesses that lie directly in it. */
+    /** Returns the start events of the event subprocesses directly in this scope. */
     Stream<Node> handlers() {
         return nodes.stream()
                 .filter(Node::isEventSubProcess)

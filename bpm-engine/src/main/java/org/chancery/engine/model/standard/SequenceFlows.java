@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §7.6.1, §8.4.13: a sequence flow joins two nodes of its own process or subprocess. */
+/** Checks that a sequence flow connects two nodes of its own process or subprocess (§7.6.1, §8.4.13). */
 final class SequenceFlows {
 
     private SequenceFlows() {}
@@ -21,8 +21,7 @@ final class SequenceFlows {
                     && Definitions.processOf(flow.element())
                             .filter(Lint::isExecutable)
                             .isPresent()) {
-                // the standard forbids it, but a reference model of its own interchange group has it, and it does no
-                // harm
+                // forbidden by the standard, but harmless, and used in a reference model of its interchange group
                 faults.add(flow.element(), "advice.not-immediate");
             }
         }
@@ -41,7 +40,7 @@ final class SequenceFlows {
         }
     }
 
-    /** The engine goes by the flow's ends, other tools by the node's list: they must not tell two stories. */
+    /** The engine uses the flow's endpoints and other tools use the node's lists, so they must agree. */
     private static void listed(Node node, String list, String end, Faults faults) {
         node.children(list)
                 .flatMap(entry -> node.scope().file().find(entry.getTextContent()).stream())

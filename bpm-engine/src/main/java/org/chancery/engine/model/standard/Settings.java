@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** What Operaton asks of its own extensions, and where it reads the standard's attributes amiss. */
+/** Checks Operaton's extensions, and the standard attributes that it misinterprets. */
 final class Settings {
 
-    /** XML Schema writes true also as 1, which the engine takes for false. */
+    /** XML Schema allows 1 for true, but the engine reads it as false. */
     private static final List<String> BOOLEANS =
             List.of("cancelActivity", "isInterrupting", "triggeredByEvent", "isForCompensation", "isSequential");
 
@@ -70,7 +70,7 @@ final class Settings {
         }
     }
 
-    /** What the properties panel leaves behind when an entry is added and not filled in. */
+    /** Reports entries that were added in the properties panel but left empty. */
     private static void complete(Element at, Faults faults) {
         boolean handsOn = Bpmn.isExtension(at, "in") || Bpmn.isExtension(at, "out");
         boolean listens = Bpmn.isExtension(at, "executionListener") || Bpmn.isExtension(at, "taskListener");

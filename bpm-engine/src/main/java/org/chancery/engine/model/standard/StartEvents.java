@@ -3,7 +3,7 @@ package org.chancery.engine.model.standard;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** §10.3.5, §10.5.2: how a process and each kind of subprocess begins. */
+/** Checks the start events of processes and each kind of subprocess (§10.3.5, §10.5.2). */
 final class StartEvents {
 
     private StartEvents() {}
@@ -22,7 +22,7 @@ final class StartEvents {
                     scope.has("endEvent") && scope.nodes().stream().noneMatch(node -> node.says("instantiate"));
             faults.add(scope.element(), forbidden ? "bpmn.end-without-start" : "unrunnable.no-start");
         } else {
-            // the engine has one place to begin at, beside those that a message, signal or condition names
+            // the engine allows one default start, in addition to message, signal and conditional starts
             starts.stream()
                     .filter(start ->
                             scope.holder().isPresent() || start.definitions().isEmpty() || start.has("timer"))

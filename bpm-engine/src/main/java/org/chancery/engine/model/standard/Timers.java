@@ -11,15 +11,15 @@ import org.operaton.bpm.engine.impl.calendar.DurationHelper;
 import org.w3c.dom.Element;
 
 /**
- * §10.5.5, table 10.101: a timer has one date, duration or cycle, in ISO 8601. The engine reads it when the first case
- * comes to it; here it is given to the same parsers beforehand.
+ * Checks that a timer has one ISO 8601 date, duration or cycle (§10.5.5, table 10.101). It uses the engine's parsers,
+ * which would otherwise fail only when the first case reaches the timer.
  */
 final class Timers {
 
     private static final int LONGEST = 100;
     private static final Set<String> KINDS = Set.of("timeDate", "timeDuration", "timeCycle");
 
-    /** The engine would step from the start to now by such a period without getting anywhere. */
+    /** With a zero period, the engine would loop forever while computing the next occurrence. */
     private static final Pattern STANDSTILL = Pattern.compile("R.*/P[0.TYMWDHS]*(/.*)?");
 
     private interface Parser {
@@ -98,7 +98,7 @@ final class Timers {
         try {
             parser.parse(text);
             return true;
-        } catch (Exception unreadable) { // as the engine declares it
+        } catch (Exception unreadable) { // the engine's parsers declare Exception
             return false;
         }
     }

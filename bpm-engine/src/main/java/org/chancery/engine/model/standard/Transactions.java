@@ -3,7 +3,7 @@ package org.chancery.engine.model.standard;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** §10.3.5, §10.5.5: only a transaction is cancelled, from within, and goes on at its boundary. */
+/** Checks that cancel events are thrown inside a transaction and caught on its boundary (§10.3.5, §10.5.5). */
 final class Transactions {
 
     private Transactions() {}

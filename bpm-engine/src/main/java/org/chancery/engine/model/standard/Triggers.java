@@ -5,7 +5,7 @@ import java.util.Set;
 import org.chancery.engine.model.Bpmn;
 import org.w3c.dom.Element;
 
-/** §10.5.2 to §10.5.5, tables 10.84 to 10.90: which kinds of event stand where, and what each has to name. */
+/** Checks the allowed triggers and required attributes of each event (§10.5.2 to §10.5.5, tables 10.84 to 10.90). */
 final class Triggers {
 
     private static final String NONE = "none";
@@ -63,7 +63,7 @@ final class Triggers {
         } else if (!event.interrupts() && (event.has("error") || event.has("cancel"))) {
             faults.add(event, "bpmn.must-interrupt");
         } else if (triggers.size() > 1) {
-            faults.add(event, "unrunnable.multiple"); // the engine takes one of them
+            faults.add(event, "unrunnable.multiple"); // the engine uses only one of them
         } else if (event.children("eventDefinitionRef").findAny().isPresent()) {
             faults.add(event, "unrunnable.definition-ref");
         } else {
@@ -97,7 +97,7 @@ final class Triggers {
         }
     }
 
-    /** A reference that leads nowhere is told by {@link References}. */
+    /** Dangling references are reported by {@link References}. */
     private static void named(Node node, Element holder, String trigger, String by, Faults faults) {
         String reference = holder.getAttribute(trigger + "Ref");
         boolean nameless = node.scope()

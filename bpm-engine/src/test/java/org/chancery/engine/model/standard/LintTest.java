@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each line of {@code models.txt} is deployed on an engine, and is refused for exactly what the line says, or taken. */
+/** Deploys each line of {@code models.txt} and checks that it is accepted or rejected exactly as listed. */
 class LintTest {
 
     private static final String FORM = "{\"id\":\"f\",\"components\":[]}";
@@ -81,7 +81,7 @@ class LintTest {
         code.matcher(Files.readString(Path.of("src/main/resources/org/chancery/engine/messages_en.properties")))
                 .results()
                 .forEach(found -> codes.add(found.group(1)));
-        codes.remove("unrunnable.no-process"); // the notation cannot say it
+        codes.remove("unrunnable.no-process"); // cannot be expressed in the notation
         assertThat(lines().flatMap(line -> line.found().stream())
                         .map(finding -> finding.substring(0, finding.indexOf('@')))
                         .filter(found -> !found.startsWith("model.")))

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A BPMN file out of one line of {@code models.txt}, whose head explains the notation. */
+/** Builds a BPMN file from one line of {@code models.txt}, whose header explains the notation. */
 final class Shorthand {
 
     private static final String HEAD = """
@@ -65,7 +65,7 @@ final class Shorthand {
         final String tag;
         final Map<String, String> attributes = new LinkedHashMap<>();
         final List<Object> content = new ArrayList<>();
-        final List<Object> artifacts = new ArrayList<>(); // the schema wants them last
+        final List<Object> artifacts = new ArrayList<>(); // the schema requires them last
 
         Part(String tag, String id) {
             this.tag = tag;
@@ -145,7 +145,7 @@ final class Shorthand {
         }
     }
 
-    /** Made where it is first named. A name of no kind makes nothing. */
+    /** Creates the element on its first mention. A name of an unknown kind creates nothing. */
     private Part part(String name, Part scope) {
         String kind = KINDS.get(name.replaceAll("\\d", ""));
         if (kind != null && !parts.containsKey(name)) {
@@ -188,7 +188,7 @@ final class Shorthand {
             case "cancel", "terminate" -> define(part, word, "", "");
             case "times" ->
                 part.content.add(element("multiInstanceLoopCharacteristics", element("loopCardinality", value)));
-            default -> part.attributes.compute(word, (name, old) -> value); // without a value: taken away
+            default -> part.attributes.compute(word, (name, old) -> value); // no value: removes the attribute
         }
     }
 
