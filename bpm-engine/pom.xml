@@ -137,7 +137,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>org/chancery/engine/trial/*</include>
+                <include>org/chancery/engine/fixtures/*</include>
               </includes>
               <excludes>
                 <exclude>**/*Test.class</exclude>

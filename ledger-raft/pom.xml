@@ -61,10 +61,10 @@
             </goals>
             <configuration>
               <includes>
-                <include>org/chancery/ledger/verify/KeyOrders*.class</include>
-                <include>org/chancery/ledger/TrialPorts.class</include>
+                <include>org/chancery/ledger/verify/KeyChangeRecordFixture*.class</include>
+                <include>org/chancery/ledger/PortAllocator.class</include>
                 <include>org/chancery/ledger/*LedgerContractTest.class</include>
-                <include>org/chancery/ledger/log/NaiveTree.class</include>
+                <include>org/chancery/ledger/log/ReferenceMerkleTree.class</include>
               </includes>
             </configuration>
           </execution>

@@ -17,7 +17,7 @@
       <artifactId>process-models</artifactId>
     </dependency>
     <dependency>
-      <!-- benches are trials: org.chancery.engine.trial -->
+      <!-- benches are trials: org.chancery.engine.fixtures -->
       <groupId>org.chancery</groupId>
       <artifactId>bpm-engine</artifactId>
       <type>test-jar</type>

@@ -6,7 +6,7 @@ import { covers } from './siblings.js';
 
 /*
  * Certificates of a case, as org.chancery.ledger.verify.CaseCertificateNote describes them, held against a sealing policy
- * as CertificateVerifier there does it.
+ * as CaseCertificateVerifier there does it.
  */
 
 const FIRST_LINE = 'chancery case certificate v1';
@@ -191,7 +191,7 @@ function marksByPlace(recorded) {
   return marks;
 }
 
-/** As org.chancery.ledger.FindingMark describes it. */
+/** As org.chancery.ledger.FindingFingerprint describes it. */
 async function markOf({ step, details }) {
   const told = [...details].sort(([one], [other]) => (one < other ? -1 : 1));
   const framed = [String(step), ...told.flat()].map((each) => `${bytesOf(each).length}:${each},`);

@@ -1,6 +1,6 @@
 /* Small helps for building the page; nothing is ever set as HTML. */
 
-/* What nobody sees and what changes what is seen, as org.chancery.ledger.Harmless has it; line breaks stay. */
+/* What nobody sees and what changes what is seen, as org.chancery.ledger.TextSanitizer has it; line breaks stay. */
 const HIDES = /(?!\n)[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;
 
 /** Text that others wrote, as it may stand beside ours: what turns the direction of writing stands as its code. */

@@ -2,7 +2,7 @@ import english from '../resources/org/chancery/ledger/findings_en.properties';
 import chinese from '../resources/org/chancery/ledger/findings_zh_CN.properties';
 import { properties } from './model.js';
 
-/* What witnesses find, in the words of org.chancery.ledger.FindingWords, which the build takes from there. */
+/* What witnesses find, in the words of org.chancery.ledger.FindingMessages, which the build takes from there. */
 
 const FINDINGS = { en: properties(english), 'zh-CN': properties(chinese) };
 const SEVERAL = new Set(['element', 'fact', 'org', 'rule']);

@@ -1,7 +1,7 @@
 import { isText } from './bytes.js';
 
 /*
- * JSON read as strictly as org.chancery.ledger.verify.JsonText does: no member twice, no deeper than records are, no half
+ * JSON read as strictly as org.chancery.ledger.verify.StrictJson does: no member twice, no deeper than records are, no half
  * of a character, numbers as they are written. What two verifiers could read differently says nothing.
  */
 

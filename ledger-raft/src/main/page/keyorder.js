@@ -2,7 +2,7 @@ import { bytesOf, fromBase64, linesOf, numberOf, same } from './bytes.js';
 import { parseLogKey } from './note.js';
 import { isSigned } from './primitives.js';
 
-/* On whose order an entry about a log's keys stands, as org.chancery.ledger.verify.KeyRecord has it. */
+/* On whose order an entry about a log's keys stands, as org.chancery.ledger.verify.KeyChangeRecord has it. */
 
 const FOR_A_THEFT = 2;
 

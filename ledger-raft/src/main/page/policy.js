@@ -62,7 +62,7 @@ export async function parseTrust(text) {
   return quorums === 1 && trust.logs.length > 0 ? trust : undefined;
 }
 
-/** Whether it is an address as org.chancery.ledger.verify.PolicyParser asks of a witness. */
+/** Whether it is an address as org.chancery.ledger.verify.WitnessPolicyParser asks of a witness. */
 function canBeAsked(address) {
   try {
     return address.length <= MAX_ADDRESS && ADDRESS.test(address) && new URL(address).host !== '';

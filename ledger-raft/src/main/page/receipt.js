@@ -147,7 +147,7 @@ export const lastStated = (steps, subject) =>
   steps.findLast(({ receipt }) => stated({ receipt, subject }).length > 0) ?? steps.at(-1);
 
 export const ofOneLog = (one, other) => one.receipt.checkpoint.origin === other.receipt.checkpoint.origin;
-/** Of several in one entry the first, as org.chancery.ledger.verify.LaterStatus has it. */
+/** Of several in one entry the first, as org.chancery.ledger.verify.StatusRevocationChecker has it. */
 const newest = (found) => found.reduce((one, other) => (one && one.index >= other.index ? one : other), undefined);
 
 /** Of how many cases a valid receipt states the status, which a later record may replace. */

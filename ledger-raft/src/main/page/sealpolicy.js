@@ -1,7 +1,7 @@
 import { numberOf, same } from './bytes.js';
 import { parseLogKey } from './note.js';
 
-/* Whose certificates seal a case, and how many of them: org.chancery.ledger.verify.SealPolicy says how it is written. */
+/* Whose certificates seal a case, and how many of them: org.chancery.ledger.verify.CertificationPolicy says how it is written. */
 
 const isKeyName = (name) => name !== '' && !/[+\s\p{Z}\p{Cc}]/u.test(name);
 

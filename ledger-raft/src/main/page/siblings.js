@@ -1,6 +1,6 @@
 import { renamed } from './note.js';
 
-/* The logs of one group, a main ledger and its shards: see org.chancery.ledger.verify.Siblings. */
+/* The logs of one group, a main ledger and its shards: see org.chancery.ledger.verify.SiblingLogs. */
 
 const nameOf = (log) => log.slice(log.lastIndexOf('/') + 1);
 

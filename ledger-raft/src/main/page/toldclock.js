@@ -2,7 +2,7 @@ import { dayOf, instant, offsets, period, timeOfDay, ToldDays } from './tolddays
 
 /*
  * Follows the legal clock of one case through its public records and counts its dates again (ADR 0033), rule by rule as
- * org.chancery.ledger.ToldClock does.
+ * org.chancery.ledger.SlaClockVerifier does.
  */
 
 /** No transaction lasts longer, and clocks of a group's members differ by less. */

@@ -1,5 +1,5 @@
 /*
- * Counts days by the calendar that a record tells, as org.chancery.ledger.ToldDays does. Moments are milliseconds since
+ * Counts days by the calendar that a record tells, as org.chancery.ledger.RecordedCalendar does. Moments are milliseconds since
  * 1970, days are counted from then. What cannot be read or counted throws a RangeError.
  */
 

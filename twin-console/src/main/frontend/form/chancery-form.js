@@ -19,7 +19,7 @@ const SAYINGS = [
   [/valid\s+international phone/, 'phone'],
   [/not a number/, 'number'],
 ];
-// org.chancery.engine.form.FormInput.MAX_TEXT
+// org.chancery.engine.form.FormInputValidator.MAX_TEXT
 const LONGEST = 4000;
 const WORDS = { Select: 'select', Search: 'search', 'Add new': 'add', 'No results': 'none' };
 const NUMBERED = /^Remove list item (\d+)$/;

@@ -14,19 +14,22 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Import;
 
-/** Starts a node and its console. Components are wired here and in {@link NodeParts} and {@link ConsoleParts}. */
+/**
+ * Starts a node and its console. Components are wired here and in {@link NodeConfiguration} and
+ * {@link ConsoleConfiguration}.
+ */
 @SpringBootApplication(scanBasePackages = "org.chancery.console")
 @ConfigurationPropertiesScan("org.chancery")
 @Import({
-    NodeParts.class,
-    ConsoleParts.class,
-    CityParts.class,
-    ClockParts.class,
-    DutyParts.class,
-    NoticeParts.class,
-    OperatorParts.class,
-    PaperParts.class,
-    StartReport.class
+    NodeConfiguration.class,
+    ConsoleConfiguration.class,
+    CityConfiguration.class,
+    SlaConfiguration.class,
+    OrganisationConfiguration.class,
+    NotificationConfiguration.class,
+    ProcessAdminConfiguration.class,
+    DocumentConfiguration.class,
+    StartupReporter.class
 })
 @Push
 @StyleSheet(Lumo.STYLESHEET)
@@ -76,24 +79,24 @@ public class Application implements AppShellConfigurator {
 
     /**
      * Creates the node type that the data directory specifies: with engine and console, or
-     * {@linkplain LogOnlyParts log-only}.
+     * {@linkplain LogOnlyConfiguration log-only}.
      */
     static SpringApplication node() {
         SpringApplication application = new SpringApplication();
         application.addListeners(
-                new StartFailure.DemoStaysHere(), new StartFailure.PortFirst(), new KeptCity(), new ByRole());
+                new StartupDiagnostics.DemoLoopbackCheck(), new StartupDiagnostics.PortCheck(), new CitySettingsStore(), new NodeRoleSelector());
         return application;
     }
 
     /** A listener, because the data directory is known only once the settings are loaded. */
-    private static final class ByRole implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
+    private static final class NodeRoleSelector implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
         @Override
         public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
             ChanceryProperties properties =
                     Binder.get(event.getEnvironment()).bindOrCreate("chancery", ChanceryProperties.class);
             event.getSpringApplication()
                     .addPrimarySources(
-                            List.of(LogOnlyParts.areFor(properties) ? LogOnlyParts.class : Application.class));
+                            List.of(LogOnlyConfiguration.appliesTo(properties) ? LogOnlyConfiguration.class : Application.class));
         }
     }
 
@@ -101,7 +104,7 @@ public class Application implements AppShellConfigurator {
         try {
             node().run(arguments);
         } catch (RuntimeException failure) {
-            StartFailure.line(failure)
+            StartupDiagnostics.describe(failure)
                     .ifPresentOrElse(line -> System.err.println("chancery: " + line), failure::printStackTrace);
             System.exit(1);
         }

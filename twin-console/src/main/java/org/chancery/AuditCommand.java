@@ -18,9 +18,9 @@ import org.chancery.engine.AuditReport;
 import org.chancery.engine.ConformanceReport;
 import org.chancery.engine.ConformanceReport.Kind;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.StoppedAudit;
+import org.chancery.engine.OfflineAuditResult;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -45,30 +45,30 @@ public final class AuditCommand {
 
     static final int AGREES = 0;
     static final int DIFFERS = 1;
-    static final int NOT_MADE = 2;
+    static final int FAILED = 2;
     static final int NO_DATABASE = 3;
     static final int BEHIND = 4;
-    static final int IN_DOUBT = 5;
+    static final int INCONCLUSIVE = 5;
 
-    private static final List<Integer> GRAVEST_FIRST =
-            List.of(DIFFERS, NOT_MADE, NO_DATABASE, IN_DOUBT, BEHIND, AGREES);
+    private static final List<Integer> MOST_SEVERE_FIRST =
+            List.of(DIFFERS, FAILED, NO_DATABASE, INCONCLUSIVE, BEHIND, AGREES);
     private static final String CONFORMANCE = "--conformance";
 
-    private final AuditPrint print;
+    private final AuditReportPrinter printer;
     private final PrintStream err;
     private final Locale locale;
-    private final Function<String, Duration> patience;
+    private final Function<String, Duration> quorumTimeout;
     private boolean conformance;
 
     AuditCommand(Locale locale, PrintStream out, PrintStream err) {
-        this(locale, out, err, shard -> CertainLedger.PATIENCE);
+        this(locale, out, err, shard -> LedgerCatchUp.TIMEOUT);
     }
 
-    /** @param patience the maximum wait for a quorum, by shard name */
-    AuditCommand(Locale locale, PrintStream out, PrintStream err, Function<String, Duration> patience) {
-        this.patience = patience;
+    /** @param quorumTimeout the maximum wait for a quorum, by shard name */
+    AuditCommand(Locale locale, PrintStream out, PrintStream err, Function<String, Duration> quorumTimeout) {
+        this.quorumTimeout = quorumTimeout;
         this.locale = locale;
-        this.print = new AuditPrint(locale, out);
+        this.printer = new AuditReportPrinter(locale, out);
         this.err = err;
     }
 
@@ -81,29 +81,29 @@ public final class AuditCommand {
 
     int run(List<String> arguments) {
         if (arguments.isEmpty() || !Files.isDirectory(Path.of(arguments.getFirst()))) {
-            return notMade(print.say("no-folder"));
+            return fail(printer.message("no-folder"));
         }
         List<String> settings = new ArrayList<>(arguments.subList(1, arguments.size()));
         conformance = settings.remove(CONFORMANCE);
         settings.add("--chancery.data=" + arguments.getFirst());
-        try (ConfigurableApplicationContext context = properties(settings.toArray(String[]::new))) {
+        try (ConfigurableApplicationContext context = loadSettings(settings.toArray(String[]::new))) {
             return audit(context.getBean(ChanceryProperties.class));
-        } catch (DataFolder.InUse running) {
-            return notMade(print.say("running", arguments.getFirst()));
+        } catch (DataDirectory.InUseException running) {
+            return fail(printer.message("running", arguments.getFirst()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return notMade(e.toString());
+            return fail(e.toString());
         } catch (IOException | RuntimeException | Error failure) { // if uncaught, the exit code would be 1, which means "differs"
-            return notMade(StartFailure.line(failure).orElseGet(failure::toString));
+            return fail(StartupDiagnostics.describe(failure).orElseGet(failure::toString));
         }
     }
 
-    private int notMade(String why) {
-        err.println("chancery: " + why);
-        return NOT_MADE;
+    private int fail(String message) {
+        err.println("chancery: " + message);
+        return FAILED;
     }
 
-    private static ConfigurableApplicationContext properties(String[] settings) {
+    private static ConfigurableApplicationContext loadSettings(String[] settings) {
         return new SpringApplicationBuilder(Settings.class)
                 .web(WebApplicationType.NONE)
                 .run(settings);
@@ -114,84 +114,84 @@ public final class AuditCommand {
     static class Settings {}
 
     private int audit(ChanceryProperties properties) throws IOException, InterruptedException {
-        if (!Quorum.hasBegun(NodeParts.quorumConfig(properties.data(), properties))) {
-            return notMade(print.say("no-ledger", properties.data()));
+        if (!LedgerNode.isInitialized(NodeConfiguration.ledgerNodeConfig(properties.data(), properties))) {
+            return fail(printer.message("no-ledger", properties.data()));
         }
-        if (!conformance && LogOnlyParts.areFor(properties)) {
-            return notMade(print.say("log-only", properties.data()));
+        if (!conformance && LogOnlyConfiguration.appliesTo(properties)) {
+            return fail(printer.message("log-only", properties.data()));
         }
-        try (DataFolder folder = DataFolder.take(properties.data());
-                Quorum quorum = NodeParts.start(folder, properties)) {
-            List<Integer> ends = print.each(
-                    StoppedShard.all(quorum, properties, patience), shard -> judgedOrCompared(shard, properties));
-            return withStores(quorum, Collections.min(ends, Comparator.comparing(GRAVEST_FIRST::indexOf)));
+        try (DataDirectory directory = DataDirectory.acquire(properties.data());
+                LedgerNode node = NodeConfiguration.start(directory, properties)) {
+            List<Integer> exitCodes = printer.forEachShard(
+                    OfflineShard.openAll(node, properties, quorumTimeout), shard -> auditShard(shard, properties));
+            return verifyStores(node, Collections.min(exitCodes, Comparator.comparing(MOST_SEVERE_FIRST::indexOf)));
         }
     }
 
-    private int judgedOrCompared(StoppedShard shard, ChanceryProperties properties) {
-        if (!shard.certain()) {
-            print.line("not-audited");
-            return notMade(print.say("no-quorum", shard.name()));
+    private int auditShard(OfflineShard shard, ChanceryProperties properties) {
+        if (!shard.caughtUp()) {
+            printer.printLine("not-audited");
+            return fail(printer.message("no-quorum", shard.name()));
         }
         try {
             return conformance
-                    ? told(EngineNode.conformance(shard.ledger(), locale, Clock.systemUTC()))
-                    : told(
+                    ? report(EngineNode.checkConformance(shard.ledger(), locale, Clock.systemUTC()))
+                    : report(
                             EngineNode.auditStopped(shard.config().database(), shard.ledger(), shard.keys()),
                             properties,
                             shard);
         } catch (RuntimeException failure) { // continue with the other shards
-            return notMade(StartFailure.line(failure).orElseGet(failure::toString));
+            return fail(StartupDiagnostics.describe(failure).orElseGet(failure::toString));
         }
     }
 
     /** A damaged store turns a successful exit code into a failure. An earlier failure takes precedence. */
-    private int withStores(Quorum quorum, int found) {
-        SortedMap<String, LedgerException> damaged = quorum.verifyStores();
+    private int verifyStores(LedgerNode node, int found) {
+        SortedMap<String, LedgerException> damaged = node.verifyStores();
         if (damaged.isEmpty()) {
-            print.line("stores.sound", quorum.ledger().status().peers().size());
+            printer.printLine("stores.sound", node.ledger().status().peers().size());
             return found;
         }
-        damaged.forEach((voter, damage) -> print.line("stores.damaged", voter, damage.getMessage()));
-        return found == AGREES || found == BEHIND || found == IN_DOUBT ? DIFFERS : found;
+        damaged.forEach((voter, damage) -> printer.printLine("stores.damaged", voter, damage.getMessage()));
+        return found == AGREES || found == BEHIND || found == INCONCLUSIVE ? DIFFERS : found;
     }
 
-    private int told(StoppedAudit found, ChanceryProperties properties, StoppedShard shard) {
+    private int report(OfflineAuditResult found, ChanceryProperties properties, OfflineShard shard) {
         long entries = shard.ledger().head().size();
         String product = properties.database().kind().name().toLowerCase(Locale.ROOT);
         return switch (found) {
-            case StoppedAudit.Compared compared -> {
-                int end = told(compared.report(), product, entries, shard.folder());
-                if (end == DIFFERS && !compared.closed()) {
-                    print.line("differs.killed");
+            case OfflineAuditResult.Compared compared -> {
+                int exitCode = report(compared.report(), product, entries, shard.databaseDirectory());
+                if (exitCode == DIFFERS && !compared.cleanShutdown()) {
+                    printer.printLine("differs.killed");
                 }
-                yield end;
+                yield exitCode;
             }
-            case StoppedAudit.Missing missing -> {
-                print.line("missing", missing.where());
-                print.line("missing.remedy", entries);
+            case OfflineAuditResult.Missing missing -> {
+                printer.printLine("missing", missing.location());
+                printer.printLine("missing.remedy", entries);
                 yield NO_DATABASE;
             }
-            case StoppedAudit.Unreadable unreadable -> {
-                print.line("unreadable", unreadable.where(), unreadable.why());
-                print.line("unreadable.remedy." + product, entries, shard.folder());
+            case OfflineAuditResult.Unreadable unreadable -> {
+                printer.printLine("unreadable", unreadable.location(), unreadable.error());
+                printer.printLine("unreadable.remedy." + product, entries, shard.databaseDirectory());
                 yield NO_DATABASE;
             }
-            case StoppedAudit.InUse used -> notMade(print.say("in-use", used.where()));
-            case StoppedAudit.NoEntries none -> notMade(print.say("no-entries", properties.data()));
+            case OfflineAuditResult.InUse used -> fail(printer.message("in-use", used.location()));
+            case OfflineAuditResult.NoEntries none -> fail(printer.message("no-entries", properties.data()));
         };
     }
 
-    private int told(ConformanceReport report) {
-        print.conformance(report);
-        boolean unlawful = report.count(Kind.DEVIATION) + report.count(Kind.OMISSION) > 0;
-        return unlawful ? DIFFERS : report.count(Kind.NOT_JUDGED) > 0 ? IN_DOUBT : AGREES;
+    private int report(ConformanceReport report) {
+        printer.printConformance(report);
+        boolean nonConformant = report.count(Kind.DEVIATION) + report.count(Kind.OMISSION) > 0;
+        return nonConformant ? DIFFERS : report.count(Kind.NOT_JUDGED) > 0 ? INCONCLUSIVE : AGREES;
     }
 
-    private int told(AuditReport report, String product, long entries, String folder) {
-        print.report(report, entries);
-        if (!report.agrees()) {
-            print.line("differs.remedy." + product, entries, folder);
+    private int report(AuditReport report, String product, long entries, String directory) {
+        printer.printReport(report, entries);
+        if (!report.isConsistent()) {
+            printer.printLine("differs.remedy." + product, entries, directory);
             return DIFFERS;
         }
         return report.behind() > 0 ? BEHIND : AGREES;

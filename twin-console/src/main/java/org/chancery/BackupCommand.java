@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.shell.Texts;
-import org.chancery.ledger.Backup;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.ledger.LedgerBackup;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -29,12 +29,12 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class BackupCommand {
 
-    private static final int DONE = 0;
-    private static final int NOT_DONE = 1;
+    private static final int EXIT_OK = 0;
+    private static final int EXIT_FAILED = 1;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss VV");
 
-    private final Texts texts = new Texts(List.of("org.chancery.backup"));
+    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.backup"));
     private final Locale locale;
     private final PrintStream out;
     private final PrintStream err;
@@ -61,27 +61,27 @@ public final class BackupCommand {
     int run(List<String> arguments) {
         Path backup = Path.of(arguments.get(1));
         String data = arguments.get(2);
-        Optional<Path> personKeys = file(arguments.get(3));
+        Optional<Path> subjectKeys = optionalPath(arguments.get(3));
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Settings.class)
                 .web(WebApplicationType.NONE)
                 .run("--chancery.data=" + data)) {
             ChanceryProperties properties = context.getBean(ChanceryProperties.class);
             if (arguments.getFirst().equals("backup")) {
-                tell(make(backup, properties, personKeys), properties, personKeys);
+                printResult(createBackup(backup, properties, subjectKeys), properties, subjectKeys);
             } else {
-                Backup.Wish wish =
-                        new Backup.Wish(arguments.get(5).equals("alone"), personKeys, file(arguments.get(4)));
-                QuorumConfig config = NodeParts.quorumConfig(properties.data(), properties);
-                tell(Backup.restore(backup, config, wish), properties);
+                LedgerBackup.RestoreOptions options =
+                        new LedgerBackup.RestoreOptions(arguments.get(5).equals("alone"), subjectKeys, optionalPath(arguments.get(4)));
+                LedgerNodeConfig config = NodeConfiguration.ledgerNodeConfig(properties.data(), properties);
+                printResult(LedgerBackup.restore(backup, config, options), properties);
             }
-            return DONE;
+            return EXIT_OK;
         } catch (IOException | RuntimeException failure) {
-            err.println("chancery: " + StartFailure.line(failure).orElseGet(failure::toString));
-            return NOT_DONE;
+            err.println("chancery: " + StartupDiagnostics.describe(failure).orElseGet(failure::toString));
+            return EXIT_FAILED;
         }
     }
 
-    private static Optional<Path> file(String argument) {
+    private static Optional<Path> optionalPath(String argument) {
         return Optional.of(argument).filter(text -> !text.isEmpty()).map(Path::of);
     }
 
@@ -90,21 +90,21 @@ public final class BackupCommand {
     static class Settings {}
 
     /** A backup needs running voters, so the voters of a stopped node are started temporarily. */
-    private Backup.Made make(Path backup, ChanceryProperties properties, Optional<Path> personKeys) throws IOException {
-        QuorumConfig config = NodeParts.quorumConfig(properties.data(), properties);
-        if (!Files.isDirectory(properties.data()) || !Quorum.hasBegun(config)) {
-            throw new IOException(say("no-ledger", properties.data()));
+    private LedgerBackup.BackupResult createBackup(Path backup, ChanceryProperties properties, Optional<Path> subjectKeys) throws IOException {
+        LedgerNodeConfig config = NodeConfiguration.ledgerNodeConfig(properties.data(), properties);
+        if (!Files.isDirectory(properties.data()) || !LedgerNode.isInitialized(config)) {
+            throw new IOException(message("no-ledger", properties.data()));
         }
-        try (DataFolder folder = DataFolder.take(properties.data());
-                Quorum quorum = NodeParts.start(folder, properties)) {
-            return Backup.make(config, backup, personKeys, settings());
-        } catch (DataFolder.InUse running) {
-            return Backup.make(config, backup, personKeys, settings());
+        try (DataDirectory directory = DataDirectory.acquire(properties.data());
+                LedgerNode ledgerNode = NodeConfiguration.start(directory, properties)) {
+            return LedgerBackup.create(config, backup, subjectKeys, exportSettings());
+        } catch (DataDirectory.InUseException running) {
+            return LedgerBackup.create(config, backup, subjectKeys, exportSettings());
         }
     }
 
     /** Returns the environment settings without secrets. Secret files appear only as paths. */
-    private String settings() {
+    private String exportSettings() {
         return environment.entrySet().stream()
                 .filter(entry ->
                         entry.getKey().startsWith("CHANCERY_") || entry.getKey().equals("SPRING_PROFILES_ACTIVE"))
@@ -115,48 +115,48 @@ public final class BackupCommand {
                 .collect(Collectors.joining());
     }
 
-    private void tell(Backup.Made made, ChanceryProperties properties, Optional<Path> personKeys) {
-        out.println(say(
+    private void printResult(LedgerBackup.BackupResult result, ChanceryProperties properties, Optional<Path> subjectKeys) {
+        out.println(message(
                 "made",
-                made.checkpoint().head().size(),
-                made.fresh(),
-                time(made.checkpoint().signedAt(), properties.zone()),
-                made.checkpoint().head().root().base64()));
-        if (made.leftOut() > 0) {
-            out.println(say("made.left-out", made.leftOut()));
+                result.checkpoint().head().size(),
+                result.newEntries(),
+                formatTime(result.checkpoint().signedAt(), properties.zone()),
+                result.checkpoint().head().root().base64()));
+        if (result.skippedEntries() > 0) {
+            out.println(message("made.left-out", result.skippedEntries()));
         }
-        out.println(personKeys.map(file -> say("made.person-keys", file)).orElseGet(() -> say("made.no-person-keys")));
-        if (made.doubtfulKeys()) {
-            out.println(say("made.doubtful-keys"));
+        out.println(subjectKeys.map(file -> message("made.person-keys", file)).orElseGet(() -> message("made.no-person-keys")));
+        if (result.keysUnconfirmed()) {
+            out.println(message("made.doubtful-keys"));
         }
     }
 
-    private void tell(Backup.Restored restored, ChanceryProperties properties) {
-        String as = time(restored.checkpoint().signedAt(), properties.zone());
-        out.println(say(
+    private void printResult(LedgerBackup.RestoreResult restored, ChanceryProperties properties) {
+        String signedAt = formatTime(restored.checkpoint().signedAt(), properties.zone());
+        out.println(message(
                 "restored",
                 properties.data(),
                 restored.checkpoint().head().size(),
-                as,
+                signedAt,
                 restored.checkpoint().head().root().base64()));
-        if (restored.ofCluster()) {
-            out.println(say("restored.cluster", restored.voter()));
+        if (restored.clustered()) {
+            out.println(message("restored.cluster", restored.voter()));
             return;
         }
-        restored.lost()
+        restored.lostEntries()
                 .ifPresentOrElse(
-                        lost -> out.println(say(lost == 0 ? "lost.none" : "lost", lost, as)),
-                        () -> out.println(say("lost.unknown", as)));
-        out.println(say(restored.personKeys() ? "restored.person-keys" : "restored.no-person-keys"));
-        out.println(say("restored.witnesses"));
-        out.println(say("restored.start", properties.data(), Backup.SETTINGS));
+                        lost -> out.println(message(lost == 0 ? "lost.none" : "lost", lost, signedAt)),
+                        () -> out.println(message("lost.unknown", signedAt)));
+        out.println(message(restored.subjectKeys() ? "restored.person-keys" : "restored.no-person-keys"));
+        out.println(message("restored.witnesses"));
+        out.println(message("restored.start", properties.data(), LedgerBackup.SETTINGS));
     }
 
-    private static String time(Instant instant, ZoneId zone) {
+    private static String formatTime(Instant instant, ZoneId zone) {
         return TIME.format(instant.atZone(zone));
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         return texts.getTranslation(key, locale, values);
     }
 }

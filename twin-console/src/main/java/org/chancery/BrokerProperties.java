@@ -3,7 +3,7 @@ package org.chancery;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.chancery.twin.IntakeConfig;
+import org.chancery.twin.IngestConfig;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -33,7 +33,7 @@ public record BrokerProperties(
         @DefaultValue("2m") Duration skew,
         @DefaultValue("20000") int room) {
 
-    private static final int SECURE_MQTT = 8883;
+    private static final int MQTT_TLS_PORT = 8883;
 
     public BrokerProperties {
         if (external && passwordFile == null) {
@@ -44,13 +44,13 @@ public record BrokerProperties(
         }
     }
 
-    IntakeConfig intake() {
-        Optional<Path> named = Optional.ofNullable(certificate);
-        return new IntakeConfig(
+    IngestConfig toIngestConfig() {
+        Optional<Path> certificateFile = Optional.ofNullable(certificate);
+        return new IngestConfig(
                 external
-                        ? new IntakeConfig.External(host, port == 0 ? SECURE_MQTT : port, named, user, passwordFile)
-                        : new IntakeConfig.Embedded(
-                                host, port, named.map(chain -> new IntakeConfig.Identity(chain, key))),
+                        ? new IngestConfig.External(host, port == 0 ? MQTT_TLS_PORT : port, certificateFile, user, passwordFile)
+                        : new IngestConfig.Embedded(
+                                host, port, certificateFile.map(chain -> new IngestConfig.Identity(chain, key))),
                 skew,
                 room);
     }

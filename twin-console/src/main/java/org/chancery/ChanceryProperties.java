@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
-import org.chancery.ledger.Signing;
+import org.chancery.ledger.SigningConfig;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
@@ -40,7 +40,7 @@ public record ChanceryProperties(
         @DefaultValue("") Path calendars,
         @DefaultValue Voters voters,
         @DefaultValue Database database,
-        @DefaultValue Strangers strangers,
+        @DefaultValue AnonymousRateLimit strangers,
         @DefaultValue Signatures signatures,
         @DefaultValue("512MB") DataSize diskFloor,
         @DefaultValue("") Path operatorToken,
@@ -67,11 +67,11 @@ public record ChanceryProperties(
      * @param burst maximum burst size; default 120
      * @param perMinute refill rate in requests per minute; default 120
      */
-    public record Strangers(
+    public record AnonymousRateLimit(
             @DefaultValue("120") int burst,
             @DefaultValue("120") int perMinute) {
 
-        public Strangers {
+        public AnonymousRateLimit {
             if (burst < 1 || perMinute < 1) {
                 throw new IllegalArgumentException(
                         "chancery.strangers.burst and chancery.strangers.per-minute must be 1 or more");
@@ -91,7 +91,7 @@ public record ChanceryProperties(
      */
     public record Signatures(
             @DefaultValue("none") RecordSignatures records,
-            @DefaultValue Set<Signing.Algorithm> further,
+            @DefaultValue Set<SigningConfig.Algorithm> further,
             @DefaultValue Token token) {}
 
     /** The algorithm with which a node signs its records. */

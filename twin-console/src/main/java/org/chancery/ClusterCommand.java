@@ -17,10 +17,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.console.access.Accounts;
-import org.chancery.console.access.DemoAccounts;
-import org.chancery.ledger.Cluster;
-import org.chancery.ledger.Signing;
+import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.DemoAccounts;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.SigningConfig;
 import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
 
 /**
@@ -35,14 +35,14 @@ public final class ClusterCommand {
     private static final int LOWEST_PORT = 20_000;
     private static final int HIGHEST_PORT = 32_000;
 
-    private final Path folder;
+    private final Path directory;
     private final int nodes;
     private final int port;
     private final String profile;
     private final PrintStream out = System.out;
 
-    private ClusterCommand(Path folder, int nodes, int port, String profile) {
-        this.folder = folder;
+    private ClusterCommand(Path directory, int nodes, int port, String profile) {
+        this.directory = directory;
         this.nodes = nodes;
         this.port = port;
         this.profile = profile;
@@ -59,13 +59,13 @@ public final class ClusterCommand {
                     .run();
         } catch (RuntimeException | IOException failure) {
             System.err.println(
-                    "chancery: " + StartFailure.line(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
+                    "chancery: " + StartupDiagnostics.describe(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
             System.exit(1);
         }
     }
 
     /** All nodes inherit this command's settings, but they must not share a database. */
-    static void requireOwnDatabases(Map<String, String> environment) {
+    static void requireSeparateDatabases(Map<String, String> environment) {
         String kind = environment.getOrDefault("CHANCERY_DATABASE_KIND", "h2");
         if (!kind.equalsIgnoreCase("h2")) {
             throw new IllegalArgumentException("The settings name one database (CHANCERY_DATABASE_KIND=" + kind
@@ -76,7 +76,7 @@ public final class ClusterCommand {
     }
 
     /** Nodes cannot share a broker port: all but the first would exit and restart endlessly. */
-    static void requireOwnBrokers(Map<String, String> environment) {
+    static void requireSeparateBrokerPorts(Map<String, String> environment) {
         String port = environment.getOrDefault("CHANCERY_CITY_BROKER_PORT", "0");
         if (!port.equals("0") && !Boolean.parseBoolean(environment.get("CHANCERY_CITY_BROKER_EXTERNAL"))) {
             throw new IllegalArgumentException(
@@ -87,22 +87,22 @@ public final class ClusterCommand {
     }
 
     private void run() throws IOException {
-        requireOwnDatabases(System.getenv());
-        requireOwnBrokers(System.getenv());
+        requireSeparateDatabases(System.getenv());
+        requireSeparateBrokerPorts(System.getenv());
         for (int i = 0; i <= nodes; i++) {
-            StartFailure.PortFirst.check(String.valueOf(port + i), "127.0.0.1");
+            StartupDiagnostics.PortCheck.check(String.valueOf(port + i), "127.0.0.1");
         }
-        if (!Files.exists(node(1))) {
-            found();
+        if (!Files.exists(nodeDirectory(1))) {
+            bootstrap();
         }
-        requireWhole();
+        requireCompleteCluster();
         List<NodeProcess> processes = new ArrayList<>();
         for (int i = 1; i <= nodes; i++) {
-            processes.add(new NodeProcess("node-" + i, node(i), port + i, profile, out));
+            processes.add(new NodeProcess("node-" + i, nodeDirectory(i), port + i, profile, out));
         }
-        FrontDoor door = FrontDoor.open(port, processes);
+        DevLoadBalancer loadBalancer = DevLoadBalancer.open(port, processes);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            door.close();
+            loadBalancer.close();
             processes.parallelStream().forEach(NodeProcess::close);
         }));
         processes.forEach(NodeProcess::start);
@@ -111,56 +111,56 @@ public final class ClusterCommand {
                 "%n%d nodes are ready. If one fails, the others keep running and it is restarted.%n%n"
                         + "  Console      http://localhost:%d/   (load balancer; each node also has its own port)%n"
                         + "  Data folder  %s%n%nStop with Ctrl-C.%n",
-                nodes, port, folder);
+                nodes, port, directory);
         out.flush();
     }
 
-    private void requireWhole() {
-        boolean whole = IntStream.rangeClosed(1, nodes).allMatch(i -> Cluster.isNode(node(i)));
-        if (!whole || Files.exists(node(nodes + 1))) {
-            throw new IllegalArgumentException("The directory " + folder + " does not hold a cluster of " + nodes
+    private void requireCompleteCluster() {
+        boolean complete = IntStream.rangeClosed(1, nodes).allMatch(i -> ClusterSetup.isNode(nodeDirectory(i)));
+        if (!complete || Files.exists(nodeDirectory(nodes + 1))) {
+            throw new IllegalArgumentException("The directory " + directory + " does not hold a cluster of " + nodes
                     + " nodes: the node count differs, or its setup was interrupted. Nothing was started; specify the"
                     + " correct count, or another directory with --data");
         }
     }
 
-    private Path node(int number) {
-        return folder.resolve("node-" + number);
+    private Path nodeDirectory(int number) {
+        return directory.resolve("node-" + number);
     }
 
-    private void found() throws IOException {
-        List<Cluster.Seat> seats = new ArrayList<>();
+    private void bootstrap() throws IOException {
+        List<ClusterSetup.NodeSpec> specs = new ArrayList<>();
         Set<Integer> ports = freePorts();
         for (int raft : ports) {
-            Path node = node(seats.size() + 1);
-            DataFolder.take(node).close(); // creates it with owner-only permissions
-            seats.add(new Cluster.Seat(node, "127.0.0.1", raft));
+            Path node = nodeDirectory(specs.size() + 1);
+            DataDirectory.acquire(node).close(); // creates it with owner-only permissions
+            specs.add(new ClusterSetup.NodeSpec(node, "127.0.0.1", raft));
         }
         if (profile.equals("demo")) {
-            DemoAccounts.ensure(new Accounts(node(1)), Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8());
+            DemoAccounts.createMissing(new AccountStore(nodeDirectory(1)), Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8());
             for (int i = 2; i <= nodes; i++) {
-                Files.copy(node(1).resolve(ACCOUNTS), node(i).resolve(ACCOUNTS)); // preserves permissions
+                Files.copy(nodeDirectory(1).resolve(ACCOUNTS), nodeDirectory(i).resolve(ACCOUNTS)); // preserves permissions
             }
         }
-        Cluster.found(System.getenv().getOrDefault("CHANCERY_ORIGIN", ORIGIN), seats, signing());
+        ClusterSetup.bootstrap(System.getenv().getOrDefault("CHANCERY_ORIGIN", ORIGIN), specs, signingConfig());
     }
 
     /** Reads the signing settings from this command's environment, which the nodes inherit. */
-    private static Signing signing() {
-        String further = System.getenv().getOrDefault("CHANCERY_SIGNATURES_FURTHER", "");
-        Set<Signing.Algorithm> lines = Stream.of(further.split("[, ]+"))
+    private static SigningConfig signingConfig() {
+        String additional = System.getenv().getOrDefault("CHANCERY_SIGNATURES_FURTHER", "");
+        Set<SigningConfig.Algorithm> algorithms = Stream.of(additional.split("[, ]+"))
                 .filter(name -> !name.isBlank())
                 .map(name ->
-                        Signing.Algorithm.valueOf(name.toUpperCase(Locale.ROOT).replace("-", "")))
+                        SigningConfig.Algorithm.valueOf(name.toUpperCase(Locale.ROOT).replace("-", "")))
                 .collect(Collectors.toSet());
-        return new Signing(lines, Optional.empty());
+        return new SigningConfig(algorithms, Optional.empty());
     }
 
     /** Picks ports below the ephemeral range, because they are assigned permanently. */
     private Set<Integer> freePorts() {
         return ThreadLocalRandom.current()
                 .ints(LOWEST_PORT, HIGHEST_PORT)
-                .filter(drawn -> drawn < port || drawn > port + nodes) // reserved for the consoles
+                .filter(candidate -> candidate < port || candidate > port + nodes) // reserved for the consoles
                 .filter(ClusterCommand::isFree)
                 .distinct()
                 .limit(nodes)

@@ -3,9 +3,9 @@ package org.chancery;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.engine.Allowance;
-import org.chancery.engine.DocumentRules;
-import org.chancery.engine.Papers;
+import org.chancery.engine.UploadQuota;
+import org.chancery.engine.DocumentPolicy;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.VirusScanner;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -17,7 +17,7 @@ import org.springframework.util.unit.DataSize;
  * @param largest maximum size of a document; at most 5 MB
  * @param perCase total number of documents that the applicant, and each organisation, may add to a case
  * @param perApplicant maximum upload volume per applicant and year
- * @param draftsPerHour limit per user, see {@link Allowance}
+ * @param draftsPerHour limit per user, see {@link UploadQuota}
  * @param commentsPerHour limit per user
  * @param clamd {@code host:port} of the ClamAV daemon; if empty and no other scanner exists, uploads are not scanned
  * @param scanPatience timeout for scanning one document
@@ -31,17 +31,17 @@ record DocumentProperties(
         @DefaultValue("120") int commentsPerHour,
 
         @DefaultValue({"PDF", "JPEG", "PNG", "OFD", "DOCX", "XLSX"})
-        Set<Papers.Type> types,
+        Set<DocumentService.Type> types,
 
         @DefaultValue("") String clamd,
         @DefaultValue("20s") Duration scanPatience) {
 
-    /** @param own a custom scanner bean, which replaces the daemon */
-    DocumentRules rules(Optional<VirusScanner> own) {
+    /** @param customScanner a custom scanner bean, which replaces the daemon */
+    DocumentPolicy toRules(Optional<VirusScanner> customScanner) {
         Optional<VirusScanner> scanner =
-                own.or(() -> clamd.isBlank() ? Optional.empty() : Optional.of(Clamd.at(clamd, scanPatience)));
-        Allowance allowance = new Allowance(perApplicant.toBytes(), draftsPerHour, commentsPerHour);
-        return new DocumentRules(
-                Math.clamp(largest.toBytes(), 0, Integer.MAX_VALUE), perCase, types, scanner, allowance);
+                customScanner.or(() -> clamd.isBlank() ? Optional.empty() : Optional.of(ClamAvScanner.of(clamd, scanPatience)));
+        UploadQuota quota = new UploadQuota(perApplicant.toBytes(), draftsPerHour, commentsPerHour);
+        return new DocumentPolicy(
+                Math.clamp(largest.toBytes(), 0, Integer.MAX_VALUE), perCase, types, scanner, quota);
     }
 }

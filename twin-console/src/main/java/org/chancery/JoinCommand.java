@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.chancery.console.shell.Texts;
-import org.chancery.ledger.Cluster;
-import org.chancery.ledger.Joining;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.PendingJoin;
 
 /**
  * {@code ./chancery join}: prepares a new node for a running cluster, or a new key for a stopped node. Prints the
@@ -19,11 +19,11 @@ import org.chancery.ledger.Joining;
  */
 public final class JoinCommand {
 
-    private static final int READY = 0;
-    private static final int NOT_READY = 1;
-    private static final Duration PATIENCE = Duration.ofDays(7);
+    private static final int EXIT_OK = 0;
+    private static final int EXIT_FAILED = 1;
+    private static final Duration APPROVAL_TIMEOUT = Duration.ofDays(7);
 
-    private final Texts texts = new Texts(List.of("org.chancery.join"));
+    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.join"));
     private final Locale locale;
     private final PrintStream out;
     private final PrintStream err;
@@ -38,42 +38,42 @@ public final class JoinCommand {
     public static void main(String[] arguments) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        System.exit(new JoinCommand(Locale.getDefault(), out, err).run(List.of(arguments), PATIENCE));
+        System.exit(new JoinCommand(Locale.getDefault(), out, err).run(List.of(arguments), APPROVAL_TIMEOUT));
     }
 
-    int run(List<String> arguments, Duration patience) {
+    int run(List<String> arguments, Duration timeout) {
         Path data = Path.of(arguments.getFirst());
-        try (DataFolder folder = DataFolder.take(data)) {
-            Joining joining = arguments.size() == 1 ? Cluster.renew(folder.path()) : joining(folder.path(), arguments);
-            out.println(say("line", joining.change(), joining.fingerprint()));
-            if (joining.await(patience)) {
-                out.println(say("ready", data));
-                return READY;
+        try (DataDirectory directory = DataDirectory.acquire(data)) {
+            PendingJoin join = arguments.size() == 1 ? ClusterSetup.renew(directory.path()) : startJoin(directory.path(), arguments);
+            out.println(message("line", join.change(), join.fingerprint()));
+            if (join.await(timeout)) {
+                out.println(message("ready", data));
+                return EXIT_OK;
             }
-            err.println("chancery: " + say("waited"));
-        } catch (DataFolder.InUse running) {
-            err.println("chancery: " + say("running", data));
+            err.println("chancery: " + message("waited"));
+        } catch (DataDirectory.InUseException running) {
+            err.println("chancery: " + message("running", data));
         } catch (IOException | RuntimeException failure) {
             err.println(
-                    "chancery: " + StartFailure.line(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
+                    "chancery: " + StartupDiagnostics.describe(failure).orElseGet(() -> String.valueOf(failure.getMessage())));
         }
-        return NOT_READY;
+        return EXIT_FAILED;
     }
 
-    private Joining joining(Path data, List<String> arguments) {
+    private PendingJoin startJoin(Path data, List<String> arguments) {
         String address = arguments.get(2);
         int colon = address.lastIndexOf(':');
         if (colon < 1 || !address.substring(colon + 1).matches("\\d{1,5}")) {
-            throw new IllegalArgumentException(say("address", address));
+            throw new IllegalArgumentException(message("address", address));
         }
-        return Cluster.join(
+        return ClusterSetup.join(
                 data,
                 Path.of(arguments.get(1)),
                 address.substring(0, colon),
                 Integer.parseInt(address.substring(colon + 1)));
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         return texts.getTranslation(key, locale, values);
     }
 }

@@ -17,10 +17,10 @@ import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.ledger.LogKeys;
-import org.chancery.ledger.QuorumConfig;
-import org.chancery.ledger.Signing;
-import org.chancery.rules.BadCalendarException;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SigningConfig;
+import org.chancery.rules.InvalidCalendarException;
 import org.chancery.rules.CalendarFile;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -49,8 +49,8 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class KeysCommand {
 
-    private static final int DONE = 0;
-    private static final int NOT_DONE = 2;
+    private static final int EXIT_OK = 0;
+    private static final int EXIT_FAILED = 2;
 
     private final PrintStream out;
     private final PrintStream err;
@@ -76,105 +76,105 @@ public final class KeysCommand {
         try {
             Path data = Path.of(arguments.getFirst());
             if (arguments.size() > 1 && arguments.get(1).equals("calendar")) {
-                return signed(data, arguments.subList(2, arguments.size()));
+                return signCalendar(data, arguments.subList(2, arguments.size()));
             }
-            Order order = Order.of(arguments.subList(1, arguments.size()).stream()
+            Options options = Options.parse(arguments.subList(1, arguments.size()).stream()
                     .filter(each -> !each.startsWith("--chancery."))
                     .toList());
-            if (order.action.equals("officer")) {
-                tell("officer", LogKeys.officer(order.officers.getFirst()), data.resolve("officers.vkey"));
-                return DONE;
+            if (options.action.equals("officer")) {
+                print("officer", LogKeyAdmin.loadOrCreateOfficerKey(options.officers.getFirst()), data.resolve("officers.vkey"));
+                return EXIT_OK;
             }
             String[] settings = Stream.concat(
                             arguments.stream().filter(each -> each.startsWith("--chancery.")),
                             Stream.of("--chancery.data=" + data))
                     .toArray(String[]::new);
-            try (ConfigurableApplicationContext context = properties(settings)) {
-                return changed(context.getBean(ChanceryProperties.class), order);
+            try (ConfigurableApplicationContext context = loadProperties(settings)) {
+                return changeKeys(context.getBean(ChanceryProperties.class), options);
             }
-        } catch (NotUnderstood e) {
-            err.println("chancery: " + say("error", e.getMessage()));
-            err.println(say("usage"));
-            return NOT_DONE;
+        } catch (UsageException e) {
+            err.println("chancery: " + message("error", e.getMessage()));
+            err.println(message("usage"));
+            return EXIT_FAILED;
         } catch (Exception | Error failure) {
-            err.println("chancery: " + StartFailure.line(failure).orElseGet(failure::toString));
-            return NOT_DONE;
+            err.println("chancery: " + StartupDiagnostics.describe(failure).orElseGet(failure::toString));
+            return EXIT_FAILED;
         }
     }
 
-    private int signed(Path data, List<String> words) throws NotUnderstood, IOException {
-        if (words.size() < 3 || words.size() % 2 == 0) {
-            throw new NotUnderstood("calendar " + String.join(" ", words));
+    private int signCalendar(Path data, List<String> args) throws UsageException, IOException {
+        if (args.size() < 3 || args.size() % 2 == 0) {
+            throw new UsageException("calendar " + String.join(" ", args));
         }
-        List<LogKeys.Officer> officers = new ArrayList<>();
-        for (int i = 1; i < words.size(); i += 2) {
-            if (!words.get(i).equals("--as")) {
-                throw new NotUnderstood(words.get(i));
+        List<LogKeyAdmin.Officer> officers = new ArrayList<>();
+        for (int i = 1; i < args.size(); i += 2) {
+            if (!args.get(i).equals("--as")) {
+                throw new UsageException(args.get(i));
             }
-            officers.add(Order.officer(words.get(i + 1)));
+            officers.add(Options.parseOfficer(args.get(i + 1)));
         }
         try {
-            CalendarFile file = SignedCalendars.sign(Path.of(words.getFirst()), officers);
-            tell("done.calendar", file.hash(), new SignedCalendars(data).signers(file), SignedCalendars.NEEDED);
-            return DONE;
-        } catch (BadCalendarException | UncheckedIOException e) {
-            err.println("chancery: " + say("no-calendar", e.getMessage()));
-            return NOT_DONE;
+            CalendarFile file = CalendarSignatures.sign(Path.of(args.getFirst()), officers);
+            print("done.calendar", file.hash(), new CalendarSignatures(data).countSigners(file), CalendarSignatures.REQUIRED_SIGNERS);
+            return EXIT_OK;
+        } catch (InvalidCalendarException | UncheckedIOException e) {
+            err.println("chancery: " + message("no-calendar", e.getMessage()));
+            return EXIT_FAILED;
         }
     }
 
-    private int changed(ChanceryProperties properties, Order order) throws Exception {
+    private int changeKeys(ChanceryProperties properties, Options options) throws Exception {
         if (!Files.isDirectory(properties.data())) {
-            err.println("chancery: " + say("no-folder", properties.data()));
-            return NOT_DONE;
+            err.println("chancery: " + message("no-folder", properties.data()));
+            return EXIT_FAILED;
         }
-        QuorumConfig config = NodeParts.quorumConfig(properties.data(), properties);
-        try (DataFolder folder = DataFolder.take(properties.data())) {
-            if (order.action.equals("rebuild")) {
-                rebuilt(LogKeys.rebuilt(config), folder.path().resolve("log.keys"));
-                return DONE;
+        LedgerNodeConfig config = NodeConfiguration.ledgerNodeConfig(properties.data(), properties);
+        try (DataDirectory directory = DataDirectory.acquire(properties.data())) {
+            if (options.action.equals("rebuild")) {
+                printRebuildResult(LogKeyAdmin.rebuildHistory(config), directory.path().resolve("log.keys"));
+                return EXIT_OK;
             }
-            LogKeys.Change change = carriedOut(config, order);
-            String entries = joined(change.entries());
-            tell("done." + order.action, entries, change.key());
-            tell(order.next(), folder.path().resolve("log.vkey"), folder.path().resolve("log.keys"));
-            if (order.line instanceof LogKeys.Line.InToken(String label)) {
-                tell("next.token", label);
+            LogKeyAdmin.ChangeResult change = execute(config, options);
+            String entries = join(change.entries());
+            print("done." + options.action, entries, change.key());
+            print(options.nextStepsKey(), directory.path().resolve("log.vkey"), directory.path().resolve("log.keys"));
+            if (options.line instanceof LogKeyAdmin.KeySlot.InToken(String label)) {
+                print("next.token", label);
             }
-            return DONE;
+            return EXIT_OK;
         }
     }
 
-    private void rebuilt(LogKeys.Rebuilt rebuilt, Path file) {
-        tell("done.rebuild", file, joined(rebuilt.entries()));
-        if (!rebuilt.leftOut().isEmpty()) {
-            tell("rebuild.left-out", joined(rebuilt.leftOut()));
+    private void printRebuildResult(LogKeyAdmin.RebuildResult result, Path file) {
+        print("done.rebuild", file, join(result.entries()));
+        if (!result.skipped().isEmpty()) {
+            print("rebuild.left-out", join(result.skipped()));
         }
     }
 
-    private static String joined(List<Long> entries) {
+    private static String join(List<Long> entries) {
         return entries.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
-    private static LogKeys.Change carriedOut(QuorumConfig config, Order order) {
+    private static LogKeyAdmin.ChangeResult execute(LedgerNodeConfig config, Options options) {
         Clock clock = Clock.systemUTC();
-        if (order.line instanceof LogKeys.Line.Further(Signing.Algorithm line) && order.action.equals("begin")) {
-            return LogKeys.begin(config, line, order.officers, clock);
+        if (options.line instanceof LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm line) && options.action.equals("begin")) {
+            return LogKeyAdmin.addAlgorithm(config, line, options.officers, clock);
         }
-        if (order.line instanceof LogKeys.Line.Further(Signing.Algorithm line) && order.action.equals("end")) {
-            return LogKeys.end(config, line, order.officers, clock);
+        if (options.line instanceof LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm line) && options.action.equals("end")) {
+            return LogKeyAdmin.removeAlgorithm(config, line, options.officers, clock);
         }
-        LogKeys.Reason reason = switch (order.action) {
-            case "rotate" -> new LogKeys.Reason.Routine();
-            case "lost" -> new LogKeys.Reason.Lost();
-            default -> new LogKeys.Reason.Compromised(order.since.orElseThrow());
+        LogKeyAdmin.Reason reason = switch (options.action) {
+            case "rotate" -> new LogKeyAdmin.Reason.Routine();
+            case "lost" -> new LogKeyAdmin.Reason.Lost();
+            default -> new LogKeyAdmin.Reason.Compromised(options.since.orElseThrow());
         };
-        return order.key.isPresent() && reason instanceof LogKeys.Reason.Compromised(Instant since)
-                ? LogKeys.stolen(config, order.key.get(), since, order.officers, clock)
-                : LogKeys.change(config, order.line, reason, order.officers, clock);
+        return options.key.isPresent() && reason instanceof LogKeyAdmin.Reason.Compromised(Instant since)
+                ? LogKeyAdmin.reportCompromised(config, options.key.get(), since, options.officers, clock)
+                : LogKeyAdmin.rotate(config, options.line, reason, options.officers, clock);
     }
 
-    private static ConfigurableApplicationContext properties(String[] settings) {
+    private static ConfigurableApplicationContext loadProperties(String[] settings) {
         return new SpringApplicationBuilder(Settings.class)
                 .web(WebApplicationType.NONE)
                 .run(settings);
@@ -184,111 +184,111 @@ public final class KeysCommand {
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 
-    private void tell(String key, Object... values) {
-        out.println(say(key, values));
+    private void print(String key, Object... values) {
+        out.println(message(key, values));
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         Object[] plain = Stream.of(values).map(Object::toString).toArray();
         return new MessageFormat(texts.getString(key), Locale.ROOT).format(plain);
     }
 
     /** Thrown if the arguments are invalid. */
-    private static final class NotUnderstood extends Exception {
+    private static final class UsageException extends Exception {
         private static final long serialVersionUID = 1;
 
-        NotUnderstood(String what) {
-            super(what);
+        UsageException(String argument) {
+            super(argument);
         }
     }
 
-    private record Order(
+    private record Options(
             String action,
-            LogKeys.Line line,
-            List<LogKeys.Officer> officers,
+            LogKeyAdmin.KeySlot line,
+            List<LogKeyAdmin.Officer> officers,
             Optional<Instant> since,
             Optional<String> key) {
 
-        static Order of(List<String> words) throws NotUnderstood {
-            String action = words.isEmpty() ? "" : words.getFirst();
-            if (action.equals("officer") && words.size() == 3) {
-                return new Order(
+        static Options parse(List<String> args) throws UsageException {
+            String action = args.isEmpty() ? "" : args.getFirst();
+            if (action.equals("officer") && args.size() == 3) {
+                return new Options(
                         action,
-                        new LogKeys.Line.Main(),
-                        List.of(new LogKeys.Officer(words.get(1), Path.of(words.get(2)))),
+                        new LogKeyAdmin.KeySlot.Primary(),
+                        List.of(new LogKeyAdmin.Officer(args.get(1), Path.of(args.get(2)))),
                         Optional.empty(),
                         Optional.empty());
             }
-            if (action.equals("rebuild") && words.size() == 1) {
-                return new Order(action, new LogKeys.Line.Main(), List.of(), Optional.empty(), Optional.empty());
+            if (action.equals("rebuild") && args.size() == 1) {
+                return new Options(action, new LogKeyAdmin.KeySlot.Primary(), List.of(), Optional.empty(), Optional.empty());
             }
-            boolean ofLine = action.equals("begin") || action.equals("end");
-            if (!ofLine && !List.of("rotate", "lost", "stolen").contains(action)) {
-                throw new NotUnderstood(action);
+            boolean changesAlgorithms = action.equals("begin") || action.equals("end");
+            if (!changesAlgorithms && !List.of("rotate", "lost", "stolen").contains(action)) {
+                throw new UsageException(action);
             }
-            List<LogKeys.Officer> officers = new ArrayList<>();
+            List<LogKeyAdmin.Officer> officers = new ArrayList<>();
             Optional<Instant> since = Optional.empty();
             Optional<String> key = Optional.empty();
             Optional<String> line = Optional.empty();
             Optional<String> label = Optional.empty();
-            for (int i = 1; i < words.size(); i += 2) {
-                String value = i + 1 < words.size() ? words.get(i + 1) : "";
-                switch (words.get(i)) {
-                    case "--as" -> officers.add(officer(value));
-                    case "--since" -> since = Optional.of(instant(value));
+            for (int i = 1; i < args.size(); i += 2) {
+                String value = i + 1 < args.size() ? args.get(i + 1) : "";
+                switch (args.get(i)) {
+                    case "--as" -> officers.add(parseOfficer(value));
+                    case "--since" -> since = Optional.of(parseInstant(value));
                     case "--key" -> key = Optional.of(value);
                     case "--line" -> line = Optional.of(value);
                     case "--label" -> label = Optional.of(value);
-                    default -> throw new NotUnderstood(words.get(i));
+                    default -> throw new UsageException(args.get(i));
                 }
             }
             if (action.equals("stolen") != since.isPresent() || key.isPresent() && since.isEmpty()) {
-                throw new NotUnderstood("--since");
+                throw new UsageException("--since");
             }
-            if (ofLine && (line.isEmpty() || line.get().equals("ed25519") || label.isPresent())) {
-                throw new NotUnderstood("--line");
+            if (changesAlgorithms && (line.isEmpty() || line.get().equals("ed25519") || label.isPresent())) {
+                throw new UsageException("--line");
             }
             if (key.isPresent() && (line.isPresent() || label.isPresent())) {
-                throw new NotUnderstood("--key");
+                throw new UsageException("--key");
             }
-            return new Order(action, line(line.orElse("ed25519"), label), List.copyOf(officers), since, key);
+            return new Options(action, parseKeySlot(line.orElse("ed25519"), label), List.copyOf(officers), since, key);
         }
 
         /** Returns the key of the message that describes the remaining steps. */
-        String next() {
+        String nextStepsKey() {
             if (action.equals("begin") || action.equals("end")) {
                 return "next." + action;
             }
-            return line instanceof LogKeys.Line.Main ? "next" : "next.line";
+            return line instanceof LogKeyAdmin.KeySlot.Primary ? "next" : "next.line";
         }
 
-        private static LogKeys.Line line(String name, Optional<String> label) throws NotUnderstood {
+        private static LogKeyAdmin.KeySlot parseKeySlot(String name, Optional<String> label) throws UsageException {
             if (label.isPresent() && !(name.equals("p-256") && label.get().matches("[^\\p{Cntrl}]{1,100}"))) {
-                throw new NotUnderstood("--label " + label.get());
+                throw new UsageException("--label " + label.get());
             }
             return switch (name) {
-                case "ed25519" -> new LogKeys.Line.Main();
+                case "ed25519" -> new LogKeyAdmin.KeySlot.Primary();
                 case "p-256" ->
-                    label.<LogKeys.Line>map(LogKeys.Line.InToken::new)
-                            .orElseGet(() -> new LogKeys.Line.Further(Signing.Algorithm.P256));
-                case "sm2" -> new LogKeys.Line.Further(Signing.Algorithm.SM2);
-                default -> throw new NotUnderstood("--line " + name);
+                    label.<LogKeyAdmin.KeySlot>map(LogKeyAdmin.KeySlot.InToken::new)
+                            .orElseGet(() -> new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.P256));
+                case "sm2" -> new LogKeyAdmin.KeySlot.Additional(SigningConfig.Algorithm.SM2);
+                default -> throw new UsageException("--line " + name);
             };
         }
 
-        private static LogKeys.Officer officer(String value) throws NotUnderstood {
+        private static LogKeyAdmin.Officer parseOfficer(String value) throws UsageException {
             int split = value.indexOf('=');
             if (split <= 0) {
-                throw new NotUnderstood("--as " + value);
+                throw new UsageException("--as " + value);
             }
-            return new LogKeys.Officer(value.substring(0, split), Path.of(value.substring(split + 1)));
+            return new LogKeyAdmin.Officer(value.substring(0, split), Path.of(value.substring(split + 1)));
         }
 
-        private static Instant instant(String value) throws NotUnderstood {
+        private static Instant parseInstant(String value) throws UsageException {
             try {
                 return Instant.parse(value);
             } catch (DateTimeException e) {
-                throw new NotUnderstood("--since " + value);
+                throw new UsageException("--since " + value);
             }
         }
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 /** A child process that runs one node of a local cluster and is restarted when it exits. */
 final class NodeProcess implements AutoCloseable {
 
-    private static final long AGAIN_SECONDS = 3;
-    private static final long STOP_SECONDS = 30;
+    private static final long RESTART_DELAY_SECONDS = 3;
+    private static final long STOP_TIMEOUT_SECONDS = 30;
     private static final String READY = "Chancery is ready";
 
     private final String name;
@@ -47,19 +47,19 @@ final class NodeProcess implements AutoCloseable {
     }
 
     void start() {
-        Thread.ofPlatform().name(name).start(this::keep);
+        Thread.ofPlatform().name(name).start(this::supervise);
     }
 
-    private void keep() {
+    private void supervise() {
         while (!closed) {
             try {
                 process =
                         new ProcessBuilder(command()).redirectErrorStream(true).start();
-                tell(process);
+                forwardOutput(process);
                 int code = process.waitFor();
                 if (!closed) {
-                    out.println(name + " | exited with " + code + "; restarting in " + AGAIN_SECONDS + " s");
-                    TimeUnit.SECONDS.sleep(AGAIN_SECONDS);
+                    out.println(name + " | exited with " + code + "; restarting in " + RESTART_DELAY_SECONDS + " s");
+                    TimeUnit.SECONDS.sleep(RESTART_DELAY_SECONDS);
                 }
             } catch (IOException e) {
                 if (!closed) {
@@ -87,11 +87,11 @@ final class NodeProcess implements AutoCloseable {
         return command;
     }
 
-    private void tell(Process running) throws IOException {
+    private void forwardOutput(Process running) throws IOException {
         try (BufferedReader lines = running.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.contains(READY)) {
-                    console = !line.contains(StartReport.LOG_ONLY);
+                    console = !line.contains(StartupReporter.LOG_ONLY);
                     ready.countDown();
                 }
                 if (!line.isBlank() && !line.startsWith(" ")) {
@@ -116,7 +116,7 @@ final class NodeProcess implements AutoCloseable {
         if (running != null) {
             running.destroy();
             try {
-                if (!running.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                if (!running.waitFor(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                     running.destroyForcibly();
                 }
             } catch (InterruptedException e) {

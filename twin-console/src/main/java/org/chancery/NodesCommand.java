@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
-import org.chancery.RunningNode.Refused;
-import org.chancery.console.shell.Texts;
+import org.chancery.NodeApiClient.RejectedException;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.ledger.NodeRole;
 import tools.jackson.databind.JsonNode;
 
@@ -26,52 +26,52 @@ public final class NodesCommand {
     private static final String NODES = "/api/nodes";
     private static final String ORDERS = NODES + "/orders";
 
-    private final Texts texts = new Texts(List.of("org.chancery.nodes"));
-    private final Terminal terminal;
+    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.nodes"));
+    private final CliTerminal terminal;
 
-    NodesCommand(Terminal terminal) {
+    NodesCommand(CliTerminal terminal) {
         this.terminal = terminal;
     }
 
     /** @param arguments the node's URL, the user name, then the subcommand */
     public static void main(String[] arguments) {
-        System.exit(new NodesCommand(Terminal.ofProcess()).run(List.of(arguments)));
+        System.exit(new NodesCommand(CliTerminal.system()).run(List.of(arguments)));
     }
 
     int run(List<String> arguments) {
         if (arguments.size() < 3 || arguments.get(1).isEmpty()) {
-            terminal.err().println(say("usage"));
+            terminal.err().println(message("usage"));
             return 1;
         }
-        RunningNode node = new RunningNode(arguments.getFirst(), terminal);
-        return node.as(arguments.get(1), () -> act(node, arguments.get(2), arguments.subList(3, arguments.size())));
+        NodeApiClient node = new NodeApiClient(arguments.getFirst(), terminal);
+        return node.runAs(arguments.get(1), () -> execute(node, arguments.get(2), arguments.subList(3, arguments.size())));
     }
 
-    private int act(RunningNode node, String order, List<String> given)
-            throws IOException, InterruptedException, Refused {
-        if (order.equals("list") && given.isEmpty()) {
-            list(node.get(NODES));
-        } else if (order.equals("propose") && !given.isEmpty()) {
-            JsonNode answer = node.post(ORDERS, Map.of("changes", given));
-            terminal.out().println(say("proposed", answer.path("number").asString()));
-        } else if (order.equals("confirm") && given.size() == 1) {
-            List<String> changes = changes(node.get(NODES), given.getFirst());
+    private int execute(NodeApiClient node, String order, List<String> args)
+            throws IOException, InterruptedException, RejectedException {
+        if (order.equals("list") && args.isEmpty()) {
+            printOverview(node.get(NODES));
+        } else if (order.equals("propose") && !args.isEmpty()) {
+            JsonNode response = node.post(ORDERS, Map.of("changes", args));
+            terminal.out().println(message("proposed", response.path("number").asString()));
+        } else if (order.equals("confirm") && args.size() == 1) {
+            List<String> changes = findChanges(node.get(NODES), args.getFirst());
             changes.forEach(terminal.out()::println);
-            node.post(ORDERS + "/" + given.getFirst() + "/confirm", Map.of("changes", changes));
-            terminal.out().println(say("confirmed", given.getFirst()));
-        } else if (order.equals("decline") && given.size() == 1) {
-            node.post(ORDERS + "/" + given.getFirst() + "/decline", Map.of());
-            terminal.out().println(say("declined", given.getFirst()));
+            node.post(ORDERS + "/" + args.getFirst() + "/confirm", Map.of("changes", changes));
+            terminal.out().println(message("confirmed", args.getFirst()));
+        } else if (order.equals("decline") && args.size() == 1) {
+            node.post(ORDERS + "/" + args.getFirst() + "/decline", Map.of());
+            terminal.out().println(message("declined", args.getFirst()));
         } else {
-            terminal.err().println(say("usage"));
+            terminal.err().println(message("usage"));
             return 1;
         }
         return 0;
     }
 
-    private void list(JsonNode overview) {
+    private void printOverview(JsonNode overview) {
         if (!overview.path("cluster").asBoolean()) {
-            terminal.out().println(say("single"));
+            terminal.out().println(message("single"));
             return;
         }
         for (JsonNode node : overview.path("nodes")) {
@@ -80,34 +80,34 @@ public final class NodesCommand {
                             "  ",
                             node.path("id").asString(),
                             node.path("address").asString(),
-                            say(node.path("votes").asBoolean() ? "votes" : "joining"),
+                            message(node.path("votes").asBoolean() ? "votes" : "joining"),
                             node.path("fingerprint").asString(),
-                            say(NodeRole.valueOf(node.path("role").asString()).word())));
+                            message(NodeRole.valueOf(node.path("role").asString()).label())));
         }
         JsonNode version = overview.path("version");
         terminal.out()
-                .println(say(
+                .println(message(
                         "version",
                         version.path("inForce").asInt(),
                         version.path("newest").asInt()));
         for (JsonNode order : overview.path("orders")) {
             terminal.out().println();
             terminal.out()
-                    .println(say(
+                    .println(message(
                             "order",
                             order.path("number").asString(),
-                            say("state." + order.path("state").asString()),
+                            message("state." + order.path("state").asString()),
                             order.path("proposed").path("node").asString()));
             lines(order).forEach(line -> terminal.out().println("  " + line));
         }
     }
 
-    private List<String> changes(JsonNode overview, String number) throws Refused {
+    private List<String> findChanges(JsonNode overview, String number) throws RejectedException {
         return StreamSupport.stream(overview.path("orders").spliterator(), false)
                 .filter(order -> order.path("number").asString().equals(number))
                 .findFirst()
                 .map(NodesCommand::lines)
-                .orElseThrow(() -> new Refused(say("unknown", number)));
+                .orElseThrow(() -> new RejectedException(message("unknown", number)));
     }
 
     private static List<String> lines(JsonNode order) {
@@ -116,7 +116,7 @@ public final class NodesCommand {
                 .toList();
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         return texts.getTranslation(key, terminal.locale(), values);
     }
 }

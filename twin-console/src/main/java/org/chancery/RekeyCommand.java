@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import org.chancery.console.shell.Texts;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.RenewalBrokenOff;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.IncompleteKeyRotationException;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -26,11 +26,11 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class RekeyCommand {
 
-    static final int RENEWED = 0;
-    static final int UNCHANGED = 1;
-    static final int BROKEN_OFF = 2;
+    static final int EXIT_ROTATED = 0;
+    static final int EXIT_UNCHANGED = 1;
+    static final int EXIT_INCOMPLETE = 2;
 
-    private final Texts texts = new Texts(List.of("org.chancery.rekey"));
+    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.rekey"));
     private final Locale locale;
     private final PrintStream out;
     private final PrintStream err;
@@ -50,48 +50,48 @@ public final class RekeyCommand {
 
     int run(List<String> arguments) {
         if (arguments.isEmpty() || !Files.isDirectory(Path.of(arguments.getFirst()))) {
-            return unchanged(say("no-folder"));
+            return reportUnchanged(message("no-folder"));
         }
         String data = arguments.getFirst();
         Set<String> lost = new TreeSet<>(arguments.subList(1, arguments.size()));
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Settings.class)
                         .web(WebApplicationType.NONE)
                         .run("--chancery.data=" + data);
-                DataFolder folder = DataFolder.take(Path.of(data))) {
+                DataDirectory directory = DataDirectory.acquire(Path.of(data))) {
             ChanceryProperties properties = context.getBean(ChanceryProperties.class);
-            String generation = Quorum.renewGroupKey(NodeParts.quorumConfig(folder.path(), properties), lost);
-            out.println(say("renewed", generation));
-            lost.forEach(voter -> out.println(say("replaced", voter)));
+            String generation = LedgerNode.rotateGroupKey(NodeConfiguration.ledgerNodeConfig(directory.path(), properties), lost);
+            out.println(message("renewed", generation));
+            lost.forEach(voter -> out.println(message("replaced", voter)));
             if (!lost.isEmpty()) { // each voter's directory also holds the log key and the subject keys
-                out.println(say("also-there", String.join(", ", lost), data));
+                out.println(message("also-there", String.join(", ", lost), data));
             }
-            return RENEWED;
-        } catch (DataFolder.InUse running) {
-            return unchanged(say("running", data));
-        } catch (RenewalBrokenOff half) {
-            half.replaced().stream().sorted().forEach(voter -> err.println(say("broken-off.replaced", voter)));
-            return brokenOff(half.getMessage());
+            return EXIT_ROTATED;
+        } catch (DataDirectory.InUseException running) {
+            return reportUnchanged(message("running", data));
+        } catch (IncompleteKeyRotationException incomplete) {
+            incomplete.replaced().stream().sorted().forEach(voter -> err.println(message("broken-off.replaced", voter)));
+            return reportIncomplete(incomplete.getMessage());
         } catch (IOException | RuntimeException failure) {
-            return StartFailure.line(failure).map(this::unchanged).orElseGet(() -> brokenOff(failure.toString()));
+            return StartupDiagnostics.describe(failure).map(this::reportUnchanged).orElseGet(() -> reportIncomplete(failure.toString()));
         }
     }
 
-    private int brokenOff(String why) {
-        err.println("chancery: " + say("broken-off", why));
-        err.println(say("broken-off.repeat"));
-        return BROKEN_OFF;
+    private int reportIncomplete(String reason) {
+        err.println("chancery: " + message("broken-off", reason));
+        err.println(message("broken-off.repeat"));
+        return EXIT_INCOMPLETE;
     }
 
     /** Loads only the configuration properties, without the UI. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 
-    private int unchanged(String why) {
-        err.println("chancery: " + why);
-        return UNCHANGED;
+    private int reportUnchanged(String reason) {
+        err.println("chancery: " + reason);
+        return EXIT_UNCHANGED;
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         return texts.getTranslation(key, locale, values);
     }
 }

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.StoppedRepair;
+import org.chancery.engine.OfflineRepairResult;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -29,15 +29,15 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class RepairCommand {
 
-    static final int RIGHT = 0;
-    static final int WRONG = 1;
-    static final int NOT_DONE = 2;
+    static final int EXIT_CONSISTENT = 0;
+    static final int EXIT_INCONSISTENT = 1;
+    static final int EXIT_FAILED = 2;
 
-    private final AuditPrint print;
+    private final AuditReportPrinter printer;
     private final PrintStream err;
 
     RepairCommand(Locale locale, PrintStream out, PrintStream err) {
-        this.print = new AuditPrint(locale, out);
+        this.printer = new AuditReportPrinter(locale, out);
         this.err = err;
     }
 
@@ -50,7 +50,7 @@ public final class RepairCommand {
 
     int run(List<String> arguments) {
         if (arguments.size() < 2 || !Files.isDirectory(Path.of(arguments.getFirst()))) {
-            return notDone(print.say("no-folder"));
+            return fail(printer.message("no-folder"));
         }
         List<String> settings = new ArrayList<>(arguments.subList(2, arguments.size()));
         settings.add("--chancery.data=" + arguments.getFirst());
@@ -58,78 +58,78 @@ public final class RepairCommand {
                 .web(WebApplicationType.NONE)
                 .run(settings.toArray(String[]::new))) {
             return repair(context.getBean(ChanceryProperties.class), arguments.get(1));
-        } catch (DataFolder.InUse running) {
-            return notDone(print.say("repair.running", arguments.getFirst()));
-        } catch (EngineException.InvalidInput unfit) {
-            return notDone(print.say("repair.ground"));
+        } catch (DataDirectory.InUseException running) {
+            return fail(printer.message("repair.running", arguments.getFirst()));
+        } catch (EngineException.InvalidInput invalid) {
+            return fail(printer.message("repair.ground"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return notDone(e.toString());
+            return fail(e.toString());
         } catch (IOException | RuntimeException | Error failure) { // if uncaught, the exit code would be 1, which means wrong rows
-            return notDone(StartFailure.line(failure).orElseGet(failure::toString));
+            return fail(StartupDiagnostics.describe(failure).orElseGet(failure::toString));
         }
     }
 
-    private int notDone(String why) {
-        err.println("chancery: " + why);
-        return NOT_DONE;
+    private int fail(String message) {
+        err.println("chancery: " + message);
+        return EXIT_FAILED;
     }
 
     /** Loads only the configuration properties, without the UI. */
     @EnableConfigurationProperties(ChanceryProperties.class)
     static class Settings {}
 
-    private int repair(ChanceryProperties properties, String ground) throws IOException, InterruptedException {
-        if (!Quorum.hasBegun(NodeParts.quorumConfig(properties.data(), properties))) {
-            return notDone(print.say("no-ledger", properties.data()));
+    private int repair(ChanceryProperties properties, String reason) throws IOException, InterruptedException {
+        if (!LedgerNode.isInitialized(NodeConfiguration.ledgerNodeConfig(properties.data(), properties))) {
+            return fail(printer.message("no-ledger", properties.data()));
         }
-        if (LogOnlyParts.areFor(properties)) {
-            return notDone(print.say("log-only", properties.data()));
+        if (LogOnlyConfiguration.appliesTo(properties)) {
+            return fail(printer.message("log-only", properties.data()));
         }
-        try (DataFolder folder = DataFolder.take(properties.data());
-                Quorum quorum = NodeParts.start(folder, properties)) {
-            List<Integer> ends = print.each(
-                    StoppedShard.all(quorum, properties, shard -> CertainLedger.PATIENCE),
-                    shard -> repair(shard, ground));
-            return Set.copyOf(ends).size() == 1 ? ends.getFirst() : WRONG;
+        try (DataDirectory directory = DataDirectory.acquire(properties.data());
+                LedgerNode ledgerNode = NodeConfiguration.start(directory, properties)) {
+            List<Integer> exitCodes = printer.forEachShard(
+                    OfflineShard.openAll(ledgerNode, properties, shard -> LedgerCatchUp.TIMEOUT),
+                    shard -> repair(shard, reason));
+            return Set.copyOf(exitCodes).size() == 1 ? exitCodes.getFirst() : EXIT_INCONSISTENT;
         }
     }
 
-    private int repair(StoppedShard shard, String ground) {
-        if (!shard.certain()) {
-            print.line("not-repaired");
-            return notDone(print.say("no-quorum", shard.name()));
+    private int repair(OfflineShard shard, String reason) {
+        if (!shard.caughtUp()) {
+            printer.printLine("not-repaired");
+            return fail(printer.message("no-quorum", shard.name()));
         }
         try {
-            return told(EngineNode.repairStopped(shard.config(), shard.ledger(), ground));
-        } catch (EngineException.NotCurrent untold) {
-            return notDone(print.say("repair.untold"));
-        } catch (EngineException.Failed | EngineConfig.Database.Unusable | LedgerException failure) {
-            return notDone(StartFailure.line(failure).orElseGet(failure::toString));
+            return printResult(EngineNode.repairStopped(shard.config(), shard.ledger(), reason));
+        } catch (EngineException.NotCurrent notRecorded) {
+            return fail(printer.message("repair.untold"));
+        } catch (EngineException.Failed | EngineConfig.Database.UnusableException | LedgerException failure) {
+            return fail(StartupDiagnostics.describe(failure).orElseGet(failure::toString));
         }
     }
 
-    private int told(StoppedRepair repair) {
+    private int printResult(OfflineRepairResult repair) {
         return switch (repair) {
-            case StoppedRepair.Rebuilt none -> {
-                print.line("repair.rebuilt", none.where());
-                yield RIGHT;
+            case OfflineRepairResult.Rebuilt rebuilt -> {
+                printer.printLine("repair.rebuilt", rebuilt.location());
+                yield EXIT_CONSISTENT;
             }
-            case StoppedRepair.Compared compared
-            when compared.found().isEmpty() && compared.rows() == 0 -> {
-                print.line("repair.none");
-                yield RIGHT;
+            case OfflineRepairResult.Compared compared
+            when compared.differences().isEmpty() && compared.rows() == 0 -> {
+                printer.printLine("repair.none");
+                yield EXIT_CONSISTENT;
             }
-            case StoppedRepair.Compared compared -> {
-                compared.found().forEach(print::difference);
-                print.line("repair.restored", compared.rows(), compared.restored());
-                boolean right = compared.rows() == compared.restored()
-                        && compared.found().stream()
+            case OfflineRepairResult.Compared compared -> {
+                compared.differences().forEach(printer::printDifference);
+                printer.printLine("repair.restored", compared.rows(), compared.restored());
+                boolean consistent = compared.rows() == compared.restored()
+                        && compared.differences().stream()
                                 .noneMatch(cell -> cell.key().equals("*"));
-                if (!right) {
-                    print.line("repair.left");
+                if (!consistent) {
+                    printer.printLine("repair.left");
                 }
-                yield right ? RIGHT : WRONG;
+                yield consistent ? EXIT_CONSISTENT : EXIT_INCONSISTENT;
             }
         };
     }

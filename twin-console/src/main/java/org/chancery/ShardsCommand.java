@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import org.chancery.RunningNode.Refused;
-import org.chancery.console.shell.Texts;
+import org.chancery.NodeApiClient.RejectedException;
+import org.chancery.console.shell.MessageBundles;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -23,65 +23,65 @@ public final class ShardsCommand {
 
     private static final String SHARDS = "/api/shards";
 
-    private final Texts texts = new Texts(List.of("org.chancery.shards", "org.chancery.console.messages"));
-    private final Terminal terminal;
+    private final MessageBundles texts = new MessageBundles(List.of("org.chancery.shards", "org.chancery.console.messages"));
+    private final CliTerminal terminal;
 
-    ShardsCommand(Terminal terminal) {
+    ShardsCommand(CliTerminal terminal) {
         this.terminal = terminal;
     }
 
     /** @param arguments the node's URL, the user name, then the subcommand */
     public static void main(String[] arguments) {
-        System.exit(new ShardsCommand(Terminal.ofProcess()).run(List.of(arguments)));
+        System.exit(new ShardsCommand(CliTerminal.system()).run(List.of(arguments)));
     }
 
     int run(List<String> arguments) {
         boolean list = arguments.size() == 3 && arguments.get(2).equals("list");
         boolean add = arguments.size() > 4 && arguments.get(2).equals("add");
         if (!list && !add || arguments.get(1).isEmpty()) {
-            terminal.err().println(say("usage"));
+            terminal.err().println(message("usage"));
             return 1;
         }
-        RunningNode node = new RunningNode(arguments.getFirst(), terminal);
+        NodeApiClient node = new NodeApiClient(arguments.getFirst(), terminal);
         if (list) {
-            return node.as(arguments.get(1), () -> list(node));
+            return node.runAs(arguments.get(1), () -> list(node));
         }
         List<String> jurisdictions = arguments.subList(4, arguments.size());
-        terminal.err().println(say("shards.sure.text", String.join(say("list.and"), jurisdictions)));
-        return node.as(arguments.get(1), () -> add(node, arguments.get(3), jurisdictions));
+        terminal.err().println(message("shards.sure.text", String.join(message("list.and"), jurisdictions)));
+        return node.runAs(arguments.get(1), () -> add(node, arguments.get(3), jurisdictions));
     }
 
-    private int add(RunningNode node, String name, List<String> jurisdictions)
-            throws IOException, InterruptedException, Refused {
+    private int add(NodeApiClient node, String name, List<String> jurisdictions)
+            throws IOException, InterruptedException, RejectedException {
         node.post(SHARDS, Map.of("name", name, "jurisdictions", jurisdictions));
-        terminal.out().println(say("added", name));
+        terminal.out().println(message("added", name));
         return 0;
     }
 
-    private int list(RunningNode node) throws IOException, InterruptedException, Refused {
+    private int list(NodeApiClient node) throws IOException, InterruptedException, RejectedException {
         for (JsonNode shard : node.get(SHARDS)) {
-            StringJoiner jurisdictions = new StringJoiner(say("list.and")).setEmptyValue(say("shard.others"));
+            StringJoiner jurisdictions = new StringJoiner(message("list.and")).setEmptyValue(message("shard.others"));
             shard.path("jurisdictions").forEach(code -> jurisdictions.add(code.asString()));
             terminal.out()
-                    .println(say(
+                    .println(message(
                             "shard",
-                            known(shard, "name"),
-                            say("availability." + known(shard, "state")),
-                            known(shard, "leader"),
-                            known(shard, "entries"),
+                            fieldOrDash(shard, "name"),
+                            message("availability." + fieldOrDash(shard, "state")),
+                            fieldOrDash(shard, "leader"),
+                            fieldOrDash(shard, "entries"),
                             jurisdictions));
             if (shard.hasNonNull("trouble")) {
-                terminal.out().println("  " + known(shard, "trouble"));
+                terminal.out().println("  " + fieldOrDash(shard, "trouble"));
             }
         }
         return 0;
     }
 
-    private static String known(JsonNode shard, String member) {
-        return shard.hasNonNull(member) ? shard.path(member).asString() : "–";
+    private static String fieldOrDash(JsonNode shard, String field) {
+        return shard.hasNonNull(field) ? shard.path(field).asString() : "–";
     }
 
-    private String say(String key, Object... values) {
+    private String message(String key, Object... values) {
         return texts.getTranslation(key, terminal.locale(), values);
     }
 }

@@ -11,9 +11,9 @@ import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.engine.Shards;
-import org.chancery.engine.identity.Trace;
-import org.chancery.ledger.Committed;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.ledger.AppendResult;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -25,39 +25,39 @@ final class TraceFilter extends OncePerRequestFilter {
 
     static final String PARENT = "traceparent";
     static final String RESPONSE = "traceresponse";
-    static final String LEAF = Trace.LEAF;
+    static final String LEAF = RequestTraceContext.LEAF_HEADER;
 
     /** Version, trace id, parent span id and flags; later versions may add fields. */
-    private static final Pattern FORM =
+    private static final Pattern HEADER_PATTERN =
             Pattern.compile("(?!ff)[0-9a-f]{2}-(?!0{32})([0-9a-f]{32})-(?!0{16})[0-9a-f]{16}-[0-9a-f]{2}(-.*)?");
 
-    private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
+    private static final Set<String> READ_METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
-    private final Shards shards;
+    private final ShardRegistry shards;
 
-    TraceFilter(Shards shards) {
+    TraceFilter(ShardRegistry shards) {
         this.shards = shards;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        String trace = given(request.getHeader(PARENT)).orElseGet(TraceFilter::fresh);
+        String trace = parseTraceId(request.getHeader(PARENT)).orElseGet(TraceFilter::newTraceId);
         StringJoiner leaves = new StringJoiner(", ");
-        Trace.begin(
-                trace, leaf -> response.setHeader(LEAF, leaves.add(place(leaf)).toString()));
+        RequestTraceContext.start(
+                trace, leaf -> response.setHeader(LEAF, leaves.add(formatLeaf(leaf)).toString()));
         try {
-            if (!READS.contains(request.getMethod())) {
-                response.setHeader(RESPONSE, header(trace));
+            if (!READ_METHODS.contains(request.getMethod())) {
+                response.setHeader(RESPONSE, formatHeader(trace));
             }
             chain.doFilter(request, response);
         } finally {
-            Trace.end();
+            RequestTraceContext.end();
         }
     }
 
     /** Prefixes leaves outside the main ledger with their shard, since a request may write to several ledgers. */
-    private String place(Committed leaf) {
+    private String formatLeaf(AppendResult leaf) {
         return shards.all().stream()
                 .skip(1)
                 .filter(shard -> shard.engine()
@@ -69,17 +69,17 @@ final class TraceFilter extends OncePerRequestFilter {
     }
 
     /** Returns the header's trace id, or empty if the header is missing or malformed. */
-    static Optional<String> given(String header) {
-        Matcher read = FORM.matcher(header == null ? "" : header);
-        return read.matches() ? Optional.of(read.group(1)) : Optional.empty();
+    static Optional<String> parseTraceId(String header) {
+        Matcher matcher = HEADER_PATTERN.matcher(header == null ? "" : header);
+        return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
     }
 
     /** Formats a {@code traceparent} or {@code traceresponse} value with a new span id and sampling off. */
-    static String header(String trace) {
-        return "00-" + trace + "-" + fresh().substring(16) + "-00";
+    static String formatHeader(String trace) {
+        return "00-" + trace + "-" + newTraceId().substring(16) + "-00";
     }
 
-    private static String fresh() {
+    private static String newTraceId() {
         return UUID.randomUUID().toString().replace("-", "");
     }
 }

@@ -26,9 +26,9 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.trial.Insistence;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,7 +45,7 @@ class AuditCommandIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Actor.Role.APPLICANT), Set.of());
 
-    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
+    private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
 
     private static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -68,23 +68,23 @@ class AuditCommandIT {
     private static Path data;
 
     @TempDir
-    private static Path kept;
+    private static Path savedDatabases;
 
     private static long headBefore;
     private static long head;
 
     @BeforeAll
-    static void twoRunsOfANode() throws Exception {
+    static void runNodeTwice() throws Exception {
         assertThat(audit(data).text()).contains("holds no ledger"); // also configures log levels, as any startup does
-        headBefore = runAndFile("before");
-        keep("older.mv.db");
-        head = runAndFile("after");
-        keep("newest.mv.db");
+        headBefore = runAndSubmit("before");
+        saveDatabase("older.mv.db");
+        head = runAndSubmit("after");
+        saveDatabase("newest.mv.db");
     }
 
     /** @return the size of the log when the node had stopped */
-    private static long runAndFile(String key) {
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("chancery.local/main", data))) {
+    private static long runAndSubmit(String key) {
+        try (LedgerNode quorum = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", data))) {
             try (Engine engine = EngineNode.start(
                     new EngineConfig(
                             "engine-1",
@@ -94,9 +94,9 @@ class AuditCommandIT {
                             Map.of(),
                             false),
                     quorum.ledger(),
-                    quorum.personKeys())) {
+                    quorum.subjectKeys())) {
                 // the first request is for keys, which a newly started group may not serve yet
-                PATIENT.on(() -> engine.cases()
+                RETRY.call(() -> engine.cases()
                         .start(FOUNDER, "permit", Map.of("company", "天山乳业", "citizen", "650102199003074516"), key));
             }
             return quorum.ledger().head().size();
@@ -113,35 +113,35 @@ class AuditCommandIT {
         return data.resolve("engine/h2/engine.mv.db");
     }
 
-    private static void keep(String name) throws IOException {
-        Files.copy(database(), kept.resolve(name));
+    private static void saveDatabase(String name) throws IOException {
+        Files.copy(database(), savedDatabases.resolve(name));
     }
 
     @BeforeEach
-    void asItWasAtTheLastStop() throws IOException {
-        putInPlace("newest.mv.db");
+    void restoreLatestDatabase() throws IOException {
+        restoreDatabase("newest.mv.db");
     }
 
-    private static void putInPlace(String name) throws IOException {
-        Files.write(database(), Files.readAllBytes(kept.resolve(name)));
+    private static void restoreDatabase(String name) throws IOException {
+        Files.write(database(), Files.readAllBytes(savedDatabases.resolve(name)));
     }
 
-    private record Said(int exit, String text) {}
+    private record CommandResult(int exit, String text) {}
 
     /** Runs the command and asserts that no database file changed. */
-    private static Said audit(Path folder, String... options) throws IOException {
+    private static CommandResult audit(Path directory, String... options) throws IOException {
         Map<String, byte[]> before = files();
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         int exit = new AuditCommand(Locale.ENGLISH, out, out)
-                .run(Stream.concat(Stream.of(folder.toString()), Stream.of(options))
+                .run(Stream.concat(Stream.of(directory.toString()), Stream.of(options))
                         .toList());
         Map<String, byte[]> after = files();
         assertThat(after.keySet()).isEqualTo(before.keySet());
         before.forEach((name, bytes) -> assertThat(Arrays.equals(after.get(name), bytes))
                 .as(name + " is unchanged")
                 .isTrue());
-        return new Said(exit, printed.toString(StandardCharsets.UTF_8));
+        return new CommandResult(exit, printed.toString(StandardCharsets.UTF_8));
     }
 
     private static Map<String, byte[]> files() throws IOException {
@@ -166,58 +166,58 @@ class AuditCommandIT {
     }
 
     @Test
-    void anUntouchedDatabaseAgrees() throws Exception {
-        Said said = audit(data);
-        assertThat(said.text()).startsWith(head + " ledger entries").contains("Database and ledger agree.");
-        assertThat(said.exit()).isEqualTo(AuditCommand.AGREES);
+    void untouchedDatabaseAgrees() throws Exception {
+        CommandResult result = audit(data);
+        assertThat(result.text()).startsWith(head + " ledger entries").contains("Database and ledger agree.");
+        assertThat(result.exit()).isEqualTo(AuditCommand.AGREES);
     }
 
     @Test
-    void aRottenStoreIsNamedThoughTheDatabaseAgrees() throws Exception {
+    void corruptStoreIsReportedThoughTheDatabaseAgrees() throws Exception {
         Path journal = data.resolve("voter-3/store/journal");
-        byte[] sound = Files.readAllBytes(journal);
-        byte[] rotten = sound.clone();
-        rotten[sound.length / 2] ^= 1;
-        Files.write(journal, rotten);
+        byte[] intact = Files.readAllBytes(journal);
+        byte[] corrupt = intact.clone();
+        corrupt[intact.length / 2] ^= 1;
+        Files.write(journal, corrupt);
         try {
-            Said said = audit(data);
-            assertThat(said.text())
+            CommandResult result = audit(data);
+            assertThat(result.text())
                     .contains("Database and ledger agree.")
                     .contains("The store of voter-3 is not sound", journal + " at byte ", "move the directory");
-            assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
+            assertThat(result.exit()).isEqualTo(AuditCommand.DIFFERS);
         } finally {
-            Files.write(journal, sound);
+            Files.write(journal, intact);
         }
-        Said said = audit(data);
-        assertThat(said.text()).contains("all 3 voters was read: they are sound");
-        assertThat(said.exit()).isEqualTo(AuditCommand.AGREES);
+        CommandResult result = audit(data);
+        assertThat(result.text()).contains("all 3 voters was read: they are sound");
+        assertThat(result.exit()).isEqualTo(AuditCommand.AGREES);
     }
 
     /** Two applications are submitted and left idle: both are conformant, but neither has a running clock. */
     @Test
-    void everyCaseIsJudgedOnItsModel() throws Exception {
-        Said said = audit(data, "--conformance");
-        assertThat(said.text())
+    void everyCaseIsCheckedOnItsModel() throws Exception {
+        CommandResult result = audit(data, "--conformance");
+        assertThat(result.text())
                 .contains(head + " ledger entries read; 2 cases, 0 of them ended; 2 conformant so far")
                 .contains("Conformant: 100.0 % of all cases", "0 deviations", "0 places", "2 omissions")
                 .contains("The case has not ended, and no clock is running for it.");
-        assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
+        assertThat(result.exit()).isEqualTo(AuditCommand.DIFFERS);
     }
 
     @Test
-    void anEditedRowIsNamed() throws Exception {
+    void anEditedRowIsReported() throws Exception {
         edit("update CH_CASE set TITLE_ = '假公司' where TITLE_ = '天山乳业'");
-        Said said = audit(data);
-        assertThat(said.text())
+        CommandResult result = audit(data);
+        assertThat(result.text())
                 .startsWith(head + " ledger entries")
                 .contains("  CH_CASE, key ", ", column TITLE_\n    in the ledger    天山乳业\n    in the database  假公司\n")
                 .contains("2 differences", "Nothing is lost", "evidence")
                 .doesNotContain("agree");
-        assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
+        assertThat(result.exit()).isEqualTo(AuditCommand.DIFFERS);
     }
 
     @Test
-    void anEditedRowIsRestoredAndThenAgrees() throws Exception {
+    void editedRowIsRestoredAndThenAgrees() throws Exception {
         edit("update CH_CASE set TITLE_ = '假公司' where TITLE_ = '天山乳业'");
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
@@ -226,85 +226,85 @@ class AuditCommandIT {
         assertThat(printed.toString(StandardCharsets.UTF_8))
                 .contains("column TITLE_\n    in the ledger    天山乳业\n    in the database  假公司\n")
                 .contains("2 rows differed", "2 of them were restored");
-        assertThat(exit).isEqualTo(RepairCommand.RIGHT);
+        assertThat(exit).isEqualTo(RepairCommand.EXIT_CONSISTENT);
         assertThat(audit(data).exit()).isEqualTo(AuditCommand.AGREES);
     }
 
     @Test
-    void aTamperedSchemaVersionIsNamedAndHidesNoOtherRow() throws Exception {
+    void tamperedSchemaVersionIsReportedAndHidesNoOtherRow() throws Exception {
         edit(
                 "update ACT_GE_PROPERTY set VALUE_ = 'forged' where NAME_ = 'schema.version'",
                 "delete from ACT_RU_IDENTITYLINK");
-        Said said = audit(data);
-        assertThat(said.text())
+        CommandResult result = audit(data);
+        assertThat(result.text())
                 .contains("  ACT_GE_PROPERTY, key schema.version, column VALUE_\n", "in the database  forged\n")
                 .contains("  ACT_RU_IDENTITYLINK, key ", "in the database  (no row)\n");
-        assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
+        assertThat(result.exit()).isEqualTo(AuditCommand.DIFFERS);
     }
 
     @Test
-    void tamperedModelBytesAreNamedAndNothingIsDeployedInTheirPlace() throws Exception {
+    void tamperedModelBytesAreReportedAndNothingIsDeployedInTheirPlace() throws Exception {
         edit("update ACT_GE_BYTEARRAY set BYTES_ = X'3c666f782f3e' where NAME_ = 'permit.bpmn'");
-        Said said = audit(data);
-        assertThat(said.text())
+        CommandResult result = audit(data);
+        assertThat(result.text())
                 .startsWith(head + " ledger entries")
                 .contains("1 differences", "  ACT_GE_BYTEARRAY, key ", ", column BYTES_\n")
                 .contains("in the database  3c666f782f3e\n");
-        assertThat(said.exit()).isEqualTo(AuditCommand.DIFFERS);
+        assertThat(result.exit()).isEqualTo(AuditCommand.DIFFERS);
     }
 
     @Test
-    void aDestroyedDatabaseDoesNotAgree() throws Exception {
+    void destroyedDatabaseDoesNotAgree() throws Exception {
         byte[] garbage = new byte[(int) Files.size(database())];
         Arrays.fill(garbage, (byte) 0x5A);
         Files.write(database(), garbage);
-        Said said = audit(data);
-        assertThat(said.text())
+        CommandResult result = audit(data);
+        assertThat(result.text())
                 .contains("The database cannot be read: " + database().getParent())
                 .contains("Nothing is lost: all " + head + " entries", "Start the node again")
                 .doesNotContain("agree");
-        assertThat(said.exit()).isEqualTo(AuditCommand.NO_DATABASE);
+        assertThat(result.exit()).isEqualTo(AuditCommand.NO_DATABASE);
     }
 
     @Test
-    void aDeletedDatabaseDoesNotAgree() throws Exception {
+    void deletedDatabaseDoesNotAgree() throws Exception {
         Files.delete(database());
-        Said said = audit(data);
-        assertThat(said.text())
+        CommandResult result = audit(data);
+        assertThat(result.text())
                 .contains("There is no database: " + database().getParent())
                 .contains("Nothing is lost: all " + head + " entries", "Start the node again")
                 .doesNotContain("agree");
-        assertThat(said.exit()).isEqualTo(AuditCommand.NO_DATABASE);
+        assertThat(result.exit()).isEqualTo(AuditCommand.NO_DATABASE);
     }
 
     @Test
-    void aDatabaseThatHasLeavesYetToReplayIsBehindAndNotTamperedWith() throws Exception {
-        putInPlace("older.mv.db");
-        Said said = audit(data);
+    void databaseThatHasLeavesYetToReplayIsBehindAndNotTamperedWith() throws Exception {
+        restoreDatabase("older.mv.db");
+        CommandResult result = audit(data);
         assertThat(head).isGreaterThan(headBefore);
-        assertThat(said.text())
+        assertThat(result.text())
                 .startsWith(head + " ledger entries")
                 .contains("behind the ledger by " + (head - headBefore) + " entries", "What the database holds agrees")
                 .doesNotContain("differences");
-        assertThat(said.exit()).isEqualTo(AuditCommand.BEHIND);
+        assertThat(result.exit()).isEqualTo(AuditCommand.BEHIND);
     }
 
     @Test
-    void ofARunningNodeTheCommandSaysSo() throws Exception {
-        try (DataFolder held = DataFolder.take(data)) {
-            Said said = audit(held.path());
-            assertThat(said.text()).contains("is running", "Stop it first", "audit screen");
-            assertThat(said.exit()).isEqualTo(AuditCommand.NOT_MADE);
+    void runningNodeIsReported() throws Exception {
+        try (DataDirectory held = DataDirectory.acquire(data)) {
+            CommandResult result = audit(held.path());
+            assertThat(result.text()).contains("is running", "Stop it first", "audit screen");
+            assertThat(result.exit()).isEqualTo(AuditCommand.FAILED);
         }
     }
 
     @Test
-    void aFolderWithoutALedgerGetsNone(@TempDir Path empty) throws Exception {
+    void directoryWithoutALedgerGetsNone(@TempDir Path empty) throws Exception {
         assertThat(audit(empty).text()).contains("holds no ledger");
-        assertThat(audit(empty).exit()).isEqualTo(AuditCommand.NOT_MADE);
+        assertThat(audit(empty).exit()).isEqualTo(AuditCommand.FAILED);
         try (Stream<Path> files = Files.list(empty)) {
             assertThat(files).isEmpty();
         }
-        assertThat(audit(empty.resolve("none")).exit()).isEqualTo(AuditCommand.NOT_MADE);
+        assertThat(audit(empty.resolve("none")).exit()).isEqualTo(AuditCommand.FAILED);
     }
 }

@@ -19,16 +19,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Cases.Field;
+import org.chancery.engine.CaseService.Field;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.Papers;
+import org.chancery.engine.DocumentService;
 import org.chancery.engine.ServiceBundle;
 import org.chancery.engine.ShardedEngine;
-import org.chancery.engine.trial.Insistence;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class BackupCommandIT {
 
     private static final Actor FOUNDER = new Actor("p-founder", "public", Set.of(Actor.Role.APPLICANT), Set.of());
 
-    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(60));
+    private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
 
     private static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -68,18 +68,18 @@ class BackupCommandIT {
     @TempDir
     Path temp;
 
-    private record Said(int code, String text) {}
+    private record CommandResult(int code, String text) {}
 
-    private Said run(Locale locale, String... arguments) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+    private CommandResult run(Locale locale, String... arguments) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         Map<String, String> environment =
                 Map.of("CHANCERY_ZONE", "Asia/Shanghai", "CHANCERY_DATABASE_PASSWORD", "secret", "HOME", "/root");
         int code = new BackupCommand(locale, out, out, environment).run(List.of(arguments));
-        return new Said(code, said.toString(StandardCharsets.UTF_8));
+        return new CommandResult(code, output.toString(StandardCharsets.UTF_8));
     }
 
-    private static ShardedEngine engine(Path data, Quorum quorum) {
+    private static ShardedEngine startEngine(Path data, LedgerNode quorum) {
         Map<String, byte[]> resources = Map.of(
                 "permit.bpmn", BPMN.getBytes(StandardCharsets.UTF_8),
                 "apply.form", FORM.getBytes(StandardCharsets.UTF_8));
@@ -91,99 +91,99 @@ class BackupCommandIT {
                                 List.of(new ServiceBundle("permit", resources, Map.of())),
                                 Map.of(),
                                 false)
-                        .keepingIn(data.resolve("engine")),
+                        .withDataDirectory(data.resolve("engine")),
                 quorum.ledger(),
-                quorum.personKeys());
+                quorum.subjectKeys());
     }
 
-    private static Quorum quorum(Path data) {
-        return Quorum.start(QuorumConfig.singleMachine("chancery.local/main", data));
+    private static LedgerNode startLedgerNode(Path data) {
+        return LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", data));
     }
 
     /** Also asserts that the document is readable exactly when the field is, and can otherwise be uploaded again. */
-    private Optional<String> citizen(String folder, String number) {
-        Path data = temp.resolve(folder);
-        try (Quorum quorum = quorum(data);
-                Engine engine = engine(data, quorum)) {
+    private Optional<String> readCitizenField(String directory, String number) {
+        Path data = temp.resolve(directory);
+        try (LedgerNode quorum = startLedgerNode(data);
+                Engine engine = startEngine(data, quorum)) {
             assertThat(engine.cases().list(FOUNDER, "", 0, 10)).hasSize(1);
             Optional<String> citizen = engine.cases().view(FOUNDER, number).fields().stream()
                     .filter(field -> field.name().equals("citizen"))
                     .findFirst()
                     .flatMap(Field::value);
-            Papers papers = engine.workplace().papers();
-            Papers.Document lease = papers.folder(FOUNDER, number).documents().getFirst();
+            DocumentService documents = engine.backOffice().documents();
+            DocumentService.Document lease = documents.documentSet(FOUNDER, number).documents().getFirst();
             if (citizen.isPresent()) {
-                assertThat(papers.content(FOUNDER, number, lease.id()).bytes()).isEqualTo(LEASE);
+                assertThat(documents.content(FOUNDER, number, lease.id()).bytes()).isEqualTo(LEASE);
             } else {
-                assertThat(lease.state()).isEqualTo(Papers.State.UNREADABLE);
+                assertThat(lease.state()).isEqualTo(DocumentService.State.UNREADABLE);
                 String again = attach(engine, number);
-                assertThat(papers.content(FOUNDER, number, again).bytes()).isEqualTo(LEASE);
-                assertThat(papers.folder(FOUNDER, number).documents())
-                        .map(Papers.Document::state)
-                        .containsExactly(Papers.State.UNREADABLE, Papers.State.SHOWN);
+                assertThat(documents.content(FOUNDER, number, again).bytes()).isEqualTo(LEASE);
+                assertThat(documents.documentSet(FOUNDER, number).documents())
+                        .map(DocumentService.Document::state)
+                        .containsExactly(DocumentService.State.UNREADABLE, DocumentService.State.SHOWN);
             }
             return citizen;
         }
     }
 
     private static String attach(Engine engine, String number) {
-        return PATIENT.attach(engine.workplace().papers(), FOUNDER, number, LEASE, Set.of());
+        return RETRY.attach(engine.backOffice().documents(), FOUNDER, number, LEASE, Set.of());
     }
 
     @Test
-    void aNodeIsMadeAgainFromItsBackup() throws Exception {
+    void nodeIsMadeAgainFromItsBackup() throws Exception {
         Path data = temp.resolve("data");
         String backup = temp.resolve("backup").toString();
-        String persons = temp.resolve("person-keys").toString();
+        String subjectKeys = temp.resolve("person-keys").toString();
         assertThat(run(Locale.ENGLISH, "backup", backup, data.toString(), "", "", "")
                         .text())
                 .contains("There is no ledger in");
         String number;
-        try (DataFolder folder = DataFolder.take(data);
-                Quorum quorum = quorum(folder.path());
-                Engine engine = engine(data, quorum)) {
-            number = PATIENT.on(() -> engine.cases()
+        try (DataDirectory directory = DataDirectory.acquire(data);
+                LedgerNode quorum = startLedgerNode(directory.path());
+                Engine engine = startEngine(data, quorum)) {
+            number = RETRY.call(() -> engine.cases()
                     .start(FOUNDER, "permit", Map.of("company", "天山乳业", "citizen", "650102199003074516"), "key"));
             attach(engine, number);
             quorum.ledger().receipt(quorum.ledger().head().size() - 1);
-            Said said = run(Locale.ENGLISH, "backup", backup, data.toString(), "", "", "");
-            assertThat(said.code).as(said.text).isZero();
-            assertThat(said.text).contains("THE PERSONAL DATA KEYS ARE NOT IN IT");
+            CommandResult output = run(Locale.ENGLISH, "backup", backup, data.toString(), "", "", "");
+            assertThat(output.code).as(output.text).isZero();
+            assertThat(output.text).contains("THE PERSONAL DATA KEYS ARE NOT IN IT");
         }
         // The node is stopped now, so the command starts it for the backup.
-        Said said = run(Locale.CHINA, "backup", backup, data.toString(), persons, "", "");
-        assertThat(said.code).as(said.text).isZero();
-        assertThat(said.text).contains("已备份", "个人密钥已写入 " + persons);
+        CommandResult output = run(Locale.CHINA, "backup", backup, data.toString(), subjectKeys, "", "");
+        assertThat(output.code).as(output.text).isZero();
+        assertThat(output.text).contains("已备份", "个人密钥已写入 " + subjectKeys);
 
         String whole = temp.resolve("whole").toString();
-        said = run(Locale.ENGLISH, "restore", backup, whole, persons, data + "/voter-1/checkpoint", "");
-        assertThat(said.code).as(said.text).isZero();
-        assertThat(said.text)
+        output = run(Locale.ENGLISH, "restore", backup, whole, subjectKeys, data + "/voter-1/checkpoint", "");
+        assertThat(output.code).as(output.text).isZero();
+        assertThat(output.text)
                 .contains("holds a node again", "Nothing is known to be missing", "./chancery run --data " + whole)
                 .doesNotContain("CANNOT BE READ");
         assertThat(Files.readString(temp.resolve("whole/settings.env"))).isEqualTo("CHANCERY_ZONE=Asia/Shanghai\n");
-        assertThat(citizen("whole", number)).contains("650102199003074516");
+        assertThat(readCitizenField("whole", number)).contains("650102199003074516");
         assertThat(run(Locale.ENGLISH, "restore", backup, whole, "", "", "").text())
                 .contains("is not empty");
         assertThat(new AuditCommand(Locale.ENGLISH, System.out, System.out).run(List.of(whole)))
                 .isEqualTo(AuditCommand.AGREES);
 
-        said = run(Locale.CHINA, "restore", backup, temp.resolve("unread").toString(), "", "", "");
-        assertThat(said.text).contains("之后记录的内容已丢失", "个人信息无法读取");
-        assertThat(citizen("unread", number)).isEmpty();
+        output = run(Locale.CHINA, "restore", backup, temp.resolve("unread").toString(), "", "", "");
+        assertThat(output.text).contains("之后记录的内容已丢失", "个人信息无法读取");
+        assertThat(readCitizenField("unread", number)).isEmpty();
     }
 
     @Test
-    void aShardIsRestoredAuditedAndRepairedWithTheMainOne() throws Exception {
+    void shardIsRestoredAuditedAndRepairedWithTheMainOne() throws Exception {
         String backup = temp.resolve("backup").toString();
-        String persons = temp.resolve("person-keys").toString();
+        String subjectKeys = temp.resolve("person-keys").toString();
         String whole = temp.resolve("whole").toString();
-        String number = fileInAShard(temp.resolve("data"));
-        Said made = run(Locale.ENGLISH, "backup", backup, temp.resolve("data").toString(), persons, "", "");
+        String number = submitInShard(temp.resolve("data"));
+        CommandResult made = run(Locale.ENGLISH, "backup", backup, temp.resolve("data").toString(), subjectKeys, "", "");
         assertThat(made.code).as(made.text).isZero();
-        Said restored = run(Locale.ENGLISH, "restore", backup, whole, persons, "", "");
+        CommandResult restored = run(Locale.ENGLISH, "restore", backup, whole, subjectKeys, "", "");
         assertThat(restored.code).as(restored.text).isZero();
-        assertThat(citizen("whole", number)).contains("650102199003074516");
+        assertThat(readCitizenField("whole", number)).contains("650102199003074516");
 
         try (Connection connection = DriverManager.getConnection(
                         "jdbc:h2:file:" + whole + "/engine/shards/east/h2/engine;TIME ZONE=UTC", "sa", "");
@@ -198,18 +198,18 @@ class BackupCommandIT {
         CommandRun repair = CommandRun.of(
                 out -> new RepairCommand(Locale.ENGLISH, out, out).run(List.of(whole, "a row was edited in a drill")));
         assertThat(repair.text()).containsSubsequence("Shard east", "1 of them were restored");
-        assertThat(repair.exit()).isEqualTo(RepairCommand.RIGHT);
-        CommandRun judged =
+        assertThat(repair.exit()).isEqualTo(RepairCommand.EXIT_CONSISTENT);
+        CommandRun conformance =
                 CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(List.of(whole, "--conformance")));
-        assertThat(judged.text()).containsSubsequence("Shard main", "0 cases", "Shard east", "1 conformant so far");
+        assertThat(conformance.text()).containsSubsequence("Shard main", "0 cases", "Shard east", "1 conformant so far");
     }
 
-    private static String fileInAShard(Path data) throws IOException {
-        try (DataFolder folder = DataFolder.take(data);
-                Quorum quorum = quorum(folder.path());
-                ShardedEngine engine = engine(data, quorum)) {
-            PATIENT.addShard(engine.shards(), "east", "East");
-            String number = PATIENT.on(() -> engine.cases()
+    private static String submitInShard(Path data) throws IOException {
+        try (DataDirectory directory = DataDirectory.acquire(data);
+                LedgerNode quorum = startLedgerNode(directory.path());
+                ShardedEngine engine = startEngine(data, quorum)) {
+            RETRY.addShard(engine.shards(), "east", "East");
+            String number = RETRY.call(() -> engine.cases()
                     .start(FOUNDER, "permit", Map.of("company", "Eastern", "citizen", "650102199003074516"), "key"));
             attach(engine, number);
             for (Ledger ledger :

@@ -12,11 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import org.chancery.ledger.Cluster;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
-import org.chancery.ledger.Signing;
-import org.chancery.ledger.TrialPorts;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,30 +31,30 @@ class ClusterAuditIT {
     @TempDir
     private Path temp;
 
-    private Quorum start(Cluster.Seat seat) {
-        return Quorum.start(new QuorumConfig(ORIGIN, seat.data(), List.of(), Duration.ofSeconds(4), 0));
+    private LedgerNode start(ClusterSetup.NodeSpec seat) {
+        return LedgerNode.start(new LedgerNodeConfig(ORIGIN, seat.data(), List.of(), Duration.ofSeconds(4), 0));
     }
 
     @Test
-    void aStandingNodeIsAuditedBesideTheRunningOnes() throws IOException {
-        List<Cluster.Seat> seats = new ArrayList<>();
+    void stoppedNodeIsAuditedWhileOthersRun() throws IOException {
+        List<ClusterSetup.NodeSpec> seats = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
-            Path folder = temp.resolve("node-" + node);
-            DataFolder.take(folder).close(); // creates it with owner-only permissions
-            seats.add(new Cluster.Seat(folder, "127.0.0.1", TrialPorts.next()));
+            Path directory = temp.resolve("node-" + node);
+            DataDirectory.acquire(directory).close(); // creates it with owner-only permissions
+            seats.add(new ClusterSetup.NodeSpec(directory, "127.0.0.1", PortAllocator.next()));
         }
-        Cluster.found(ORIGIN, seats, Signing.PLAIN);
-        ByteArrayOutputStream told = new ByteArrayOutputStream();
-        CompletableFuture<Quorum> other = CompletableFuture.supplyAsync(() -> start(seats.get(1)));
-        try (Quorum first = start(seats.get(0));
-                Quorum second = other.join();
-                PrintStream out = new PrintStream(told, true, StandardCharsets.UTF_8)) {
-            first.ledger().members().orElseThrow().mayLead(true);
-            second.ledger().members().orElseThrow().mayLead(true);
+        ClusterSetup.bootstrap(ORIGIN, seats, SigningConfig.ED25519_ONLY);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        CompletableFuture<LedgerNode> other = CompletableFuture.supplyAsync(() -> start(seats.get(1)));
+        try (LedgerNode first = start(seats.get(0));
+                LedgerNode second = other.join();
+                PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8)) {
+            first.ledger().messaging().orElseThrow().setLeaderEligible(true);
+            second.ledger().messaging().orElseThrow().setLeaderEligible(true);
             start(seats.get(2)).close(); // has run once and is now stopped
             int code = new AuditCommand(Locale.ENGLISH, out, out)
                     .run(List.of(seats.get(2).data().toString(), "--conformance", "--chancery.origin=" + ORIGIN));
-            assertThat(code).as(told.toString(StandardCharsets.UTF_8)).isEqualTo(AuditCommand.AGREES);
+            assertThat(code).as(output.toString(StandardCharsets.UTF_8)).isEqualTo(AuditCommand.AGREES);
         }
     }
 }

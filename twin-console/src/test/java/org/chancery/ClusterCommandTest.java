@@ -10,10 +10,10 @@ class ClusterCommandTest {
 
     @Test
     void nodesThatWouldShareADatabaseAreNotStarted() {
-        assertThatCode(() -> ClusterCommand.requireOwnDatabases(Map.of())).doesNotThrowAnyException();
-        assertThatCode(() -> ClusterCommand.requireOwnDatabases(Map.of("CHANCERY_DATABASE_KIND", "H2")))
+        assertThatCode(() -> ClusterCommand.requireSeparateDatabases(Map.of())).doesNotThrowAnyException();
+        assertThatCode(() -> ClusterCommand.requireSeparateDatabases(Map.of("CHANCERY_DATABASE_KIND", "H2")))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> ClusterCommand.requireOwnDatabases(Map.of("CHANCERY_DATABASE_KIND", "postgres")))
+        assertThatThrownBy(() -> ClusterCommand.requireSeparateDatabases(Map.of("CHANCERY_DATABASE_KIND", "postgres")))
                 .hasMessageContaining("each node needs its own")
                 .hasMessageContaining("CHANCERY_DATABASE_URL");
     }
@@ -21,11 +21,11 @@ class ClusterCommandTest {
     @Test
     void nodesThatWouldShareThePortForDevicesAreNotStarted() {
         String port = "CHANCERY_CITY_BROKER_PORT";
-        assertThatCode(() -> ClusterCommand.requireOwnBrokers(Map.of())).doesNotThrowAnyException();
+        assertThatCode(() -> ClusterCommand.requireSeparateBrokerPorts(Map.of())).doesNotThrowAnyException();
         assertThatCode(() ->
-                        ClusterCommand.requireOwnBrokers(Map.of(port, "8883", "CHANCERY_CITY_BROKER_EXTERNAL", "true")))
+                        ClusterCommand.requireSeparateBrokerPorts(Map.of(port, "8883", "CHANCERY_CITY_BROKER_EXTERNAL", "true")))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> ClusterCommand.requireOwnBrokers(Map.of(port, "8883")))
+        assertThatThrownBy(() -> ClusterCommand.requireSeparateBrokerPorts(Map.of(port, "8883")))
                 .hasMessageContaining("each node needs its own");
     }
 }

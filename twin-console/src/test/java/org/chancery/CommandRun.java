@@ -18,19 +18,19 @@ public record CommandRun(int exit, String text) {
         return new CommandRun(exit, printed.toString(StandardCharsets.UTF_8));
     }
 
-    public static CommandRun shards(String address, String password, String... order) {
-        return of(out -> new ShardsCommand(terminal(out, password)).run(arguments(address, "admin", order)));
+    public static CommandRun shards(String address, String password, String... subcommand) {
+        return of(out -> new ShardsCommand(terminal(out, password)).run(arguments(address, "admin", subcommand)));
     }
 
-    public static CommandRun nodes(String address, String user, String password, String... order) {
-        return of(out -> new NodesCommand(terminal(out, password)).run(arguments(address, user, order)));
+    public static CommandRun nodes(String address, String user, String password, String... subcommand) {
+        return of(out -> new NodesCommand(terminal(out, password)).run(arguments(address, user, subcommand)));
     }
 
-    private static Terminal terminal(PrintStream out, String password) {
-        return new Terminal(Locale.ENGLISH, out, out, () -> Optional.of(password));
+    private static CliTerminal terminal(PrintStream out, String password) {
+        return new CliTerminal(Locale.ENGLISH, out, out, () -> Optional.of(password));
     }
 
-    private static List<String> arguments(String address, String user, String... order) {
-        return Stream.concat(Stream.of(address, user), Stream.of(order)).toList();
+    private static List<String> arguments(String address, String user, String... subcommand) {
+        return Stream.concat(Stream.of(address, user), Stream.of(subcommand)).toList();
     }
 }

@@ -31,7 +31,7 @@ class DeployFilesTest {
         return documents;
     }
 
-    private static Set<String> found(String pattern, String text) {
+    private static Set<String> findAll(String pattern, String text) {
         Set<String> found = new TreeSet<>();
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         while (matcher.find()) {
@@ -41,22 +41,22 @@ class DeployFilesTest {
     }
 
     @Test
-    void kubernetesAsksTheAddressesThatThereAre() throws IOException {
+    void kubernetesProbesUseExistingEndpoints() throws IOException {
         List<Object> resources = documents("kubernetes.yaml");
         assertThat(resources)
                 .hasSize(5)
                 .allSatisfy(resource ->
                         assertThat(((Map<?, ?>) resource).get("kind")).isNotNull());
-        assertThat(found("path: (/actuator\\S+?),", Files.readString(DEPLOY.resolve("kubernetes.yaml"))))
+        assertThat(findAll("path: (/actuator\\S+?),", Files.readString(DEPLOY.resolve("kubernetes.yaml"))))
                 .containsExactly("/actuator/health/liveness", "/actuator/health/readiness");
     }
 
     @Test
-    void alertsRestOnFiguresThatThereAre() throws IOException {
+    void alertsUseExistingMetrics() throws IOException {
         assertThat(documents("prometheus.yaml")).hasSize(1);
         assertThat(documents("chancery-alerts.yaml")).hasSize(1);
-        Set<String> used = found("(chancery_\\w+)", Files.readString(DEPLOY.resolve("chancery-alerts.yaml")));
-        Set<String> documented = found("(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/OPERATING.md")));
+        Set<String> used = findAll("(chancery_\\w+)", Files.readString(DEPLOY.resolve("chancery-alerts.yaml")));
+        Set<String> documented = findAll("(?m)^\\| `(chancery_\\w+)", Files.readString(Path.of("../docs/OPERATING.md")));
         assertThat(used)
                 .hasSizeGreaterThan(8)
                 .allSatisfy(name -> assertThat(documented).contains(name.replaceFirst("_(bucket|count|sum)$", "")));
@@ -72,17 +72,17 @@ class DeployFilesTest {
     @Test
     @Requires(Tool.SYSTEMD_ANALYZE)
     @Tag(Suite.INTEROP)
-    void systemdUnderstandsTheUnit(@TempDir Path folder) throws Exception {
+    void systemdUnderstandsTheUnit(@TempDir Path directory) throws Exception {
         String unit = Files.readString(DEPLOY.resolve("chancery.service"));
         Path systemd = Tool.SYSTEMD_ANALYZE.path();
         Path copy = Files.writeString(
-                folder.resolve("chancery.service"),
+                directory.resolve("chancery.service"),
                 unit.replaceFirst("ExecStart=.*", "ExecStart=/bin/true").replace("User=chancery", "User=root"));
         Process checked = new ProcessBuilder(systemd.toString(), "verify", copy.toString())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(checked.getInputStream().readAllBytes());
-        assertThat(checked.waitFor()).as(said).isZero();
-        assertThat(said).doesNotContain("chancery.service:");
+        String output = new String(checked.getInputStream().readAllBytes());
+        assertThat(checked.waitFor()).as(output).isZero();
+        assertThat(output).doesNotContain("chancery.service:");
     }
 }

@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.chancery.ledger.Cluster;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
-import org.chancery.ledger.Signing;
-import org.chancery.ledger.TrialPorts;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SigningConfig;
+import org.chancery.ledger.PortAllocator;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,20 +38,20 @@ class LogOnlyStartIT {
     private String address;
 
     @Test
-    void itVotesSaysWhatItIsAndHasNoDatabase() throws Exception {
-        Path data = found();
-        CompletableFuture<Quorum> other = CompletableFuture.supplyAsync(
-                () -> Quorum.start(
-                        new QuorumConfig(ORIGIN, temp.resolve("node-1"), List.of(), Duration.ofSeconds(4), 0)),
+    void votesSaysWhatItIsAndHasNoDatabase() throws Exception {
+        Path data = createCluster();
+        CompletableFuture<LedgerNode> other = CompletableFuture.supplyAsync(
+                () -> LedgerNode.start(
+                        new LedgerNodeConfig(ORIGIN, temp.resolve("node-1"), List.of(), Duration.ofSeconds(4), 0)),
                 Thread.ofPlatform()::start);
         try (ConfigurableApplicationContext node =
                 Application.node().run("--server.port=0", "--chancery.data=" + data)) {
             address = "http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port");
-            try (Quorum first = other.join()) {
-                awaitAnswer("/actuator/health", 200, "UP");
-                awaitAnswer("/actuator/health/readiness", 503, "LOG_ONLY");
+            try (LedgerNode first = other.join()) {
+                awaitResponse("/actuator/health", 200, "UP");
+                awaitResponse("/actuator/health/readiness", 503, "LOG_ONLY");
             }
-            awaitAnswer("/actuator/health", 503, "OUT_OF_SERVICE");
+            awaitResponse("/actuator/health", 503, "OUT_OF_SERVICE");
             assertThat(get("/actuator/health/liveness", "Accept", "*/*").statusCode())
                     .isEqualTo(200);
             assertThat(get("/actuator/prometheus", "Accept", "*/*").statusCode())
@@ -61,45 +61,45 @@ class LogOnlyStartIT {
                             .body())
                     .contains("chancery_disk_free_bytes");
             assertThat(get("/", "Accept", "text/html").body()).startsWith("本节点为仅账本节点");
-            assertRefused(1, CommandRun.shards(address, "any", "list"));
+            assertRejected(1, CommandRun.shards(address, "any", "list"));
         }
-        assertRefused(
+        assertRejected(
                 2, CommandRun.of(out -> new AuditCommand(Locale.ENGLISH, out, out).run(List.of(data.toString()))));
-        assertRefused(
+        assertRejected(
                 2,
                 CommandRun.of(
                         out -> new RepairCommand(Locale.ENGLISH, out, out).run(List.of(data.toString(), "a trial"))));
         assertThat(data.resolve("engine")).doesNotExist();
     }
 
-    private static void assertRefused(int exit, CommandRun run) {
+    private static void assertRejected(int exit, CommandRun run) {
         assertThat(run.text()).contains("a log-only node");
         assertThat(run.exit()).isEqualTo(exit);
     }
 
     /** @return the third node's directory, with the line that the membership change would add to its member list */
-    private Path found() throws IOException {
-        Cluster.found(ORIGIN, List.of(seat(1), seat(2), seat(3)), Signing.PLAIN);
+    private Path createCluster() throws IOException {
+        ClusterSetup.bootstrap(ORIGIN, List.of(createMember(1), createMember(2), createMember(3)), SigningConfig.ED25519_ONLY);
         Files.writeString(temp.resolve("node-3/cluster"), "log-only voter-3\n", StandardOpenOption.APPEND);
         return temp.resolve("node-3");
     }
 
-    private Cluster.Seat seat(int node) throws IOException {
-        Path folder = temp.resolve("node-" + node);
-        DataFolder.take(folder).close(); // creates it with owner-only permissions
-        return new Cluster.Seat(folder, "127.0.0.1", TrialPorts.next());
+    private ClusterSetup.NodeSpec createMember(int node) throws IOException {
+        Path directory = temp.resolve("node-" + node);
+        DataDirectory.acquire(directory).close(); // creates it with owner-only permissions
+        return new ClusterSetup.NodeSpec(directory, "127.0.0.1", PortAllocator.next());
     }
 
     /** Polls, because there is no quorum during an election. */
-    private void awaitAnswer(String path, int code, String status) throws IOException, InterruptedException {
+    private void awaitResponse(String path, int code, String status) throws IOException, InterruptedException {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        HttpResponse<String> answer = get(path, "Accept", "*/*");
-        while (!answer.body().contains(status)) {
-            assertThat(System.nanoTime()).as(path + " says " + answer.body()).isLessThan(end);
+        HttpResponse<String> response = get(path, "Accept", "*/*");
+        while (!response.body().contains(status)) {
+            assertThat(System.nanoTime()).as(path + " says " + response.body()).isLessThan(end);
             TimeUnit.MILLISECONDS.sleep(100);
-            answer = get(path, "Accept", "*/*");
+            response = get(path, "Accept", "*/*");
         }
-        assertThat(answer.statusCode()).isEqualTo(code);
+        assertThat(response.statusCode()).isEqualTo(code);
     }
 
     private HttpResponse<String> get(String path, String header, String value)

@@ -13,13 +13,13 @@ import org.junit.jupiter.api.Test;
 
 class NodesCommandTest {
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
-    private final AtomicInteger asked = new AtomicInteger();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+    private final AtomicInteger passwordPrompts = new AtomicInteger();
 
     private int run(String... arguments) {
-        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        return new NodesCommand(new Terminal(Locale.ENGLISH, out, out, () -> {
-                    asked.incrementAndGet();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        return new NodesCommand(new CliTerminal(Locale.ENGLISH, out, out, () -> {
+                    passwordPrompts.incrementAndGet();
                     return Optional.of("secret");
                 }))
                 .run(List.of(arguments));
@@ -28,15 +28,15 @@ class NodesCommandTest {
     @Test
     void noPasswordIsAskedForWhereOthersCouldReadIt() {
         assertThat(run("http://192.0.2.7:8080", "admin", "list")).isOne();
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("could be read on its way", "Nothing was sent");
-        assertThat(asked).hasValue(0);
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains("could be read on its way", "Nothing was sent");
+        assertThat(passwordPrompts).hasValue(0);
     }
 
     @Test
-    void aNodeThatDoesNotAnswerIsNamed() {
+    void nodeThatDoesNotAnswerIsReported() {
         assertThat(run("http://127.0.0.1:1", "admin", "list")).isOne();
-        assertThat(asked).hasValue(1);
-        assertThat(said.toString(StandardCharsets.UTF_8))
+        assertThat(passwordPrompts).hasValue(1);
+        assertThat(output.toString(StandardCharsets.UTF_8))
                 .contains("http://127.0.0.1:1")
                 .doesNotContain("secret");
     }

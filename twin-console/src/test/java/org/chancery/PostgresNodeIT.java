@@ -12,14 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.chancery.console.FiledCase;
-import org.chancery.console.StillLedger;
-import org.chancery.console.access.Accounts;
+import org.chancery.console.RegistrationCaseFixture;
+import org.chancery.console.QuietLedgerFixture;
+import org.chancery.console.security.AccountStore;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
-import org.chancery.engine.trial.Insistence;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -34,12 +34,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 @Tag(Suite.POSTGRES)
 class PostgresNodeIT {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String COMPANY = "乌鲁木齐云杉软件有限公司";
-    private static final String NAMED =
+    private static final String EXPECTED_DIFFERENCE =
             "column TITLE_\n    in the ledger    " + COMPANY + "\n    in the database  假公司\n";
 
-    private final EngineConfig.Database.Postgres database = TrialDatabase.empty();
+    private final EngineConfig.Database.Postgres database = DatabaseFixture.empty();
 
     @TempDir
     private Path data;
@@ -48,24 +48,24 @@ class PostgresNodeIT {
     private Path secrets;
 
     @Test
-    void aRowThatWasChangedByHandIsCountedNamedAndRestored() throws Exception {
+    void rowThatWasChangedManuallyIsCountedNamedAndRestored() throws Exception {
         Files.writeString(secrets.resolve("password"), "which this server does not ask for\n");
         try (ConfigurableApplicationContext node = start()) {
-            file(node);
-            assertThat(figuresAfterAComparison(node)).contains("chancery_differing_rows 0.0");
+            submitApplication(node);
+            assertThat(metricsAfterIntegrityCheck(node)).contains("chancery_differing_rows 0.0");
             retitle("假公司");
-            assertThat(figuresAfterAComparison(node)).contains("chancery_differing_rows 1.0");
+            assertThat(metricsAfterIntegrityCheck(node)).contains("chancery_differing_rows 1.0");
         }
         assertThat(data.resolve("engine/h2")).doesNotExist();
 
         CommandRun found = audit();
-        assertThat(found.text()).contains("1 differences", "  CH_CASE, key ", NAMED);
+        assertThat(found.text()).contains("1 differences", "  CH_CASE, key ", EXPECTED_DIFFERENCE);
         assertThat(found.exit()).isEqualTo(AuditCommand.DIFFERS);
 
         CommandRun repair = CommandRun.of(out -> new RepairCommand(Locale.ENGLISH, out, out)
                 .run(withSettings(data.toString(), "a row was edited in a drill")));
-        assertThat(repair.text()).contains(NAMED, "1 of them were restored");
-        assertThat(repair.exit()).isEqualTo(RepairCommand.RIGHT);
+        assertThat(repair.text()).contains(EXPECTED_DIFFERENCE, "1 of them were restored");
+        assertThat(repair.exit()).isEqualTo(RepairCommand.EXIT_CONSISTENT);
 
         CommandRun clean = audit();
         assertThat(clean.text()).contains("Database and ledger agree.");
@@ -78,19 +78,19 @@ class PostgresNodeIT {
         return SpringApplication.run(Application.class, arguments.toArray(String[]::new));
     }
 
-    private static void file(ConfigurableApplicationContext node) throws InterruptedException {
+    private static void submitApplication(ConfigurableApplicationContext node) throws InterruptedException {
         Engine engine = node.getBean(Engine.class);
         Actor founder =
-                node.getBean(Accounts.class).byName("founder").orElseThrow().actor();
-        new Insistence(PATIENCE)
-                .on(() -> engine.cases().start(founder, "est", FiledCase.application(COMPANY), COMPANY));
-        StillLedger.awaitStaff(engine, node.getBean(Accounts.class));
-        awaitRest(engine);
+                node.getBean(AccountStore.class).findByUsername("founder").orElseThrow().actor();
+        new RetryingClient(TIMEOUT)
+                .call(() -> engine.cases().start(founder, "est", RegistrationCaseFixture.application(COMPANY), COMPANY));
+        QuietLedgerFixture.awaitStaff(engine, node.getBean(AccountStore.class));
+        awaitIdle(engine);
     }
 
     /** A step interrupted by shutdown may be in the ledger only, and the audit would report the database as behind. */
-    private static void awaitRest(Engine engine) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    private static void awaitIdle(Engine engine) throws InterruptedException {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (engine.workload().dueJobs() > 0 || engine.replayLag() > 0) {
             assertThat(System.nanoTime()).as("time until the case waits").isLessThan(end);
             Thread.sleep(50);
@@ -98,15 +98,15 @@ class PostgresNodeIT {
     }
 
     private void retitle(String title) throws SQLException {
-        try (Connection connection = TrialDatabase.connect(database);
+        try (Connection connection = DatabaseFixture.connect(database);
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate("update CH_CASE set TITLE_ = '" + title + "'"))
                     .isOne();
         }
     }
 
-    private static List<String> figuresAfterAComparison(ConfigurableApplicationContext node) {
-        node.getBean(Engine.class).integrity().check(PATIENCE);
+    private static List<String> metricsAfterIntegrityCheck(ConfigurableApplicationContext node) {
+        node.getBean(Engine.class).integrity().check(TIMEOUT);
         return node.getBean(PrometheusMeterRegistry.class)
                 .scrape()
                 .lines()

@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.ShardedEngine;
-import org.chancery.engine.trial.Insistence;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,13 +25,13 @@ import org.springframework.util.FileSystemUtils;
 @Tag(Suite.CLUSTER)
 class ShardAuditIT {
 
-    private static final Insistence PATIENT = new Insistence(Duration.ofMinutes(2));
+    private static final RetryingClient RETRY = new RetryingClient(Duration.ofMinutes(2));
 
     @TempDir
     private Path data;
 
     @Test
-    void aShardWithoutAQuorumIsNamedAndTheOthersAreAudited() throws IOException {
+    void shardWithoutAQuorumIsReportedAndTheOthersAreAudited() throws IOException {
         runWithShards("east", "west");
         for (String voter : List.of("voter-2", "voter-3")) {
             Path ledger = data.resolve(voter).resolve("sides/east");
@@ -40,30 +40,30 @@ class ShardAuditIT {
         }
 
         CommandRun audit = CommandRun.of(out ->
-                new AuditCommand(Locale.ENGLISH, out, out, ShardAuditIT::patience).run(List.of(data.toString())));
+                new AuditCommand(Locale.ENGLISH, out, out, ShardAuditIT::timeoutFor).run(List.of(data.toString())));
 
         assertThat(audit.text())
                 .containsSubsequence(
                         "Shard main", "agree", "Shard east", "Not audited", "ledger east", "Shard west", "agree")
                 .containsOnlyOnce("Not audited");
-        assertThat(audit.exit()).as(audit.text()).isEqualTo(AuditCommand.NOT_MADE);
+        assertThat(audit.exit()).as(audit.text()).isEqualTo(AuditCommand.FAILED);
     }
 
     /** Shortens only the wait that must time out, so the other shards are still audited on a slow machine. */
-    private static Duration patience(String shard) {
-        return shard.equals("east") ? Duration.ofSeconds(3) : CertainLedger.PATIENCE;
+    private static Duration timeoutFor(String shard) {
+        return shard.equals("east") ? Duration.ofSeconds(3) : LedgerCatchUp.TIMEOUT;
     }
 
     private void runWithShards(String... names) throws IOException {
         EngineConfig.Database database = new EngineConfig.Database.H2(data.resolve("engine/h2"));
         EngineConfig config = new EngineConfig("engine-1", database, Clock.systemUTC(), List.of(), Map.of(), false)
-                .keepingIn(data.resolve("engine"));
-        try (DataFolder folder = DataFolder.take(data);
-                Quorum quorum = Quorum.start(QuorumConfig.singleMachine("chancery.local/main", folder.path()));
-                ShardedEngine engine = ShardedEngine.start(config, quorum.ledger(), quorum.personKeys())) {
+                .withDataDirectory(data.resolve("engine"));
+        try (DataDirectory directory = DataDirectory.acquire(data);
+                LedgerNode quorum = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.local/main", directory.path()));
+                ShardedEngine engine = ShardedEngine.start(config, quorum.ledger(), quorum.subjectKeys())) {
             for (String name : names) {
-                PATIENT.addShard(engine.shards(), name, name);
-                PATIENT.on(() -> engine.shards().engine(name));
+                RETRY.addShard(engine.shards(), name, name);
+                RETRY.call(() -> engine.shards().engine(name));
             }
         }
     }

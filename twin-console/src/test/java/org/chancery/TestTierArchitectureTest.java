@@ -1,6 +1,6 @@
 package org.chancery;
 
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
@@ -9,7 +9,7 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, SpringApplication.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class, SpringApplication.class);
         rules.check(2);
     }
 }

@@ -34,7 +34,7 @@ public record Actor(String personId, String organisation, Set<Role> roles, Set<S
         groups = Set.copyOf(groups);
     }
 
-    public boolean is(Role role) {
+    public boolean hasRole(Role role) {
         return roles.contains(role);
     }
 }

@@ -27,7 +27,7 @@ public record AuditReport(
      */
     public record Difference(String table, String key, String column, String ledgerValue, String liveValue) {}
 
-    public boolean agrees() {
+    public boolean isConsistent() {
         return differences.isEmpty();
     }
 }

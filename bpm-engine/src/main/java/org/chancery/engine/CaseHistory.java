@@ -13,17 +13,17 @@ import java.util.Set;
  * @param pseudonym the case's identifier in the records
  * @param shard the shard whose ledger holds the records
  * @param outcome the last recorded status
- * @param visits the activity instances, in start order
+ * @param activityRuns the activity instances, in start order
  * @param events in ledger order; timestamps never decrease
  * @param flows ids of the sequence flows taken
  */
 public record CaseHistory(
         String pseudonym,
         String shard,
-        Cases.Status outcome,
-        Instant begun,
+        CaseService.Status outcome,
+        Instant started,
         Instant ended,
-        List<Visit> visits,
+        List<ActivityRun> activityRuns,
         List<Event> events,
         Set<String> flows) {
 
@@ -46,21 +46,21 @@ public record CaseHistory(
     /**
      * An activity instance.
      *
-     * @param round 1 when the case first reaches the step; instances of a multi-instance activity all count as the
+     * @param iteration 1 when the case first reaches the step; instances of a multi-instance activity all count as the
      *     first
      * @param waiting the time it spent as an unassigned task
      * @param critical whether it is on the critical path: its end triggered a critical activity instance or the end of
      *     the case
      */
-    public record Visit(
+    public record ActivityRun(
             Step step,
-            int round,
-            Instant begun,
+            int iteration,
+            Instant started,
             Duration duration,
             Duration waiting,
             boolean completed,
             boolean critical,
-            List<Ruling> rulings) {}
+            List<DecisionEvaluation> decisions) {}
 
     /**
      * A decision evaluation.
@@ -68,16 +68,16 @@ public record CaseHistory(
      * @param sha256 hash of the DMN file
      * @param rules ids of the matched rules; empty unless they are public in the record
      */
-    public record Ruling(String decision, String sha256, List<String> rules) {}
+    public record DecisionEvaluation(String decision, String sha256, List<String> rules) {}
 
     /**
      * @param entry index of its record in the shard's ledger
-     * @param visit index in {@link #visits}
+     * @param activityRun index in {@link #activityRuns}
      */
-    public record Event(long entry, Instant at, Act act, int visit) {}
+    public record Event(long entry, Instant at, EventType type, int activityRun) {}
 
     /** An activity instance that starts and ends within one record and one second has only {@code COMPLETED}. */
-    public enum Act {
+    public enum EventType {
         BEGUN,
         /** Claimed by or assigned to a user. */
         CLAIMED,
@@ -87,6 +87,6 @@ public record CaseHistory(
     }
 
     public Duration duration() {
-        return Duration.between(begun, ended);
+        return Duration.between(started, ended);
     }
 }

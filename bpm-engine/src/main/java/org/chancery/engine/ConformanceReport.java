@@ -8,10 +8,10 @@ import java.util.List;
  * @param entries the number of ledger entries checked
  * @param cases the number of cases in those entries
  * @param ended cases that have ended
- * @param lawful cases in which every step so far could be checked and is allowed by the model
- * @param remarks findings for the other cases, ordered by case start and then by ledger index
+ * @param conformant cases in which every step so far could be checked and is allowed by the model
+ * @param findings findings for the other cases, ordered by case start and then by ledger index
  */
-public record ConformanceReport(long entries, long cases, long ended, long lawful, List<Remark> remarks) {
+public record ConformanceReport(long entries, long cases, long ended, long conformant, List<Finding> findings) {
 
     /** The severity of a finding. */
     public enum Kind {
@@ -31,20 +31,20 @@ public record ConformanceReport(long entries, long cases, long ended, long lawfu
      * @param caseName the case pseudonym; empty if not specific to one case
      * @param leaf index of the entry
      * @param element the model element; may be empty
-     * @param words one sentence in the reader's language
+     * @param message one sentence in the reader's language
      */
-    public record Remark(Kind kind, String caseName, long leaf, String element, String words) {}
+    public record Finding(Kind kind, String caseName, long leaf, String element, String message) {}
 
     public ConformanceReport {
-        remarks = List.copyOf(remarks);
+        findings = List.copyOf(findings);
     }
 
     public long count(Kind kind) {
-        return remarks.stream().filter(remark -> remark.kind() == kind).count();
+        return findings.stream().filter(finding -> finding.kind() == kind).count();
     }
 
     /** Returns the share of conformant cases per thousand, rounded down; 1,000 if there are no cases. */
     public long rate() {
-        return cases == 0 ? 1_000 : lawful * 1_000 / cases;
+        return cases == 0 ? 1_000 : conformant * 1_000 / cases;
     }
 }

@@ -2,7 +2,7 @@ package org.chancery.engine;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.chancery.ledger.Judge;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.Ledger;
 
 /**
@@ -12,34 +12,34 @@ import org.chancery.ledger.Ledger;
  */
 public interface Engine extends AutoCloseable {
 
-    Models models();
+    ModelService models();
 
-    Cases cases();
+    CaseService cases();
 
-    Tasks tasks();
+    UserTaskService tasks();
 
-    Workplace workplace();
+    BackOfficeServices backOffice();
 
-    Workbench workbench();
+    WorkbenchServices workbench();
 
-    ControlRoom controlRoom();
+    CityServices city();
 
     /** Returns the service for the conformance findings and certification of cases. */
-    Seals seals();
+    CaseCertificationService certifications();
 
-    Erasures erasures();
+    ErasureService erasures();
 
     /** Returns the service for cluster membership. */
-    Nodes nodes();
+    ClusterNodeService nodes();
 
     /** Returns the service for adding side ledgers. */
-    Ledgers ledgers();
+    SideLedgerAdminService ledgers();
 
     /** Rebuilds the state from the ledger and compares it with the live database row by row (I3). */
     AuditReport audit(Actor actor);
 
     /** Returns the service that continuously compares this node's database with the ledger. */
-    Integrity integrity();
+    IntegrityService integrity();
 
     /** Returns the ledger that this engine writes to. */
     Ledger ledger();
@@ -48,19 +48,19 @@ public interface Engine extends AutoCloseable {
      * Creates a conformance checker for a witness of this ledger. It reads public records and fetches the models they
      * reference by hash from this node, ignoring any content whose hash does not match.
      */
-    Judge judge();
+    ConformanceChecker newConformanceChecker();
 
     /** Returns whether writes are currently accepted and, if not, why. */
-    Availability availability();
+    EngineAvailability availability();
 
     /**
      * Waits until this node has applied everything committed before the call, so that a client arriving from another
      * node does not see older state. Returns immediately on a standalone node.
      *
-     * @param atMost the maximum time to wait
+     * @param timeout the maximum time to wait
      * @return whether the node has caught up
      */
-    boolean catchUp(Duration atMost);
+    boolean catchUp(Duration timeout);
 
     /**
      * Registers a listener that is called after each state change becomes visible on this node. It runs on the
@@ -72,13 +72,13 @@ public interface Engine extends AutoCloseable {
     long replayLag();
 
     /** Returns the pending work according to this node's database. */
-    Workload workload();
+    NodeWorkload workload();
 
     /**
      * Registers a listener for each transaction that this node's commit gate commits or rejects. It runs on the
      * committing thread and must not block.
      */
-    void onCommit(Consumer<CommitTime> listener);
+    void onCommit(Consumer<CommitTiming> listener);
 
     @Override
     void close();

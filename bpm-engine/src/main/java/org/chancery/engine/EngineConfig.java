@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.ledger.NodeKey;
+import org.chancery.ledger.NodeSigningKey;
 
 /**
  * The start-up configuration of an engine node.
@@ -18,11 +18,11 @@ import org.chancery.ledger.NodeKey;
  * @param checks validators that form fields may reference by name
  * @param runJobs whether timers and asynchronous jobs run; false in tests that execute jobs manually
  * @param recordKey the key that signs this node's records; empty for no signing
- * @param keptIn directory for state stored alongside the database; if empty, the H2 directory, if any
- * @param snapshotEach leaves between state snapshots; must be the same on all nodes of a cluster
+ * @param dataDirectory directory for state stored alongside the database; if empty, the H2 directory, if any
+ * @param snapshotInterval leaves between state snapshots; must be the same on all nodes of a cluster
  * @param channels the channels that send notifications while this node is leader
  * @param documents the policy for documents attached to cases
- * @param directDeployment whether a single analyst may deploy without an approved {@linkplain Enactments release}
+ * @param directDeployment whether a single analyst may deploy without an approved {@linkplain ReleaseService release}
  * @param timers background task intervals
  */
 public record EngineConfig(
@@ -30,17 +30,17 @@ public record EngineConfig(
         Database database,
         Clock clock,
         List<ServiceBundle> services,
-        Map<String, FieldCheck> checks,
+        Map<String, FieldValidator> checks,
         boolean runJobs,
-        Optional<NodeKey> recordKey,
-        Optional<Path> keptIn,
-        long snapshotEach,
-        List<NoticeChannel> channels,
-        DocumentRules documents,
+        Optional<NodeSigningKey> recordKey,
+        Optional<Path> dataDirectory,
+        long snapshotInterval,
+        List<NotificationChannel> channels,
+        DocumentPolicy documents,
         boolean directDeployment,
         TimerSettings timers) {
 
-    private static final long SNAPSHOT_EACH = 10_000;
+    private static final long DEFAULT_SNAPSHOT_INTERVAL = 10_000;
 
     public EngineConfig {
         services = List.copyOf(services);
@@ -54,7 +54,7 @@ public record EngineConfig(
             Database database,
             Clock clock,
             List<ServiceBundle> services,
-            Map<String, FieldCheck> checks,
+            Map<String, FieldValidator> checks,
             boolean runJobs) {
         this(
                 nodeId,
@@ -65,15 +65,15 @@ public record EngineConfig(
                 runJobs,
                 Optional.empty(),
                 Optional.empty(),
-                SNAPSHOT_EACH,
+                DEFAULT_SNAPSHOT_INTERVAL,
                 List.of(),
-                DocumentRules.USUAL,
+                DocumentPolicy.DEFAULT,
                 true,
                 TimerSettings.DEFAULT);
     }
 
     /** Returns a copy that signs its records with this key. */
-    public EngineConfig signingRecordsWith(NodeKey key) {
+    public EngineConfig withRecordKey(NodeSigningKey key) {
         return new EngineConfig(
                 nodeId,
                 database,
@@ -82,8 +82,8 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 Optional.of(key),
-                keptIn,
-                snapshotEach,
+                dataDirectory,
+                snapshotInterval,
                 channels,
                 documents,
                 directDeployment,
@@ -91,17 +91,17 @@ public record EngineConfig(
     }
 
     /** Returns a copy with another node id. */
-    public EngineConfig named(String other) {
+    public EngineConfig withNodeId(String newNodeId) {
         return new EngineConfig(
-                other,
+                newNodeId,
                 database,
                 clock,
                 services,
                 checks,
                 runJobs,
                 recordKey,
-                keptIn,
-                snapshotEach,
+                dataDirectory,
+                snapshotInterval,
                 channels,
                 documents,
                 directDeployment,
@@ -109,7 +109,7 @@ public record EngineConfig(
     }
 
     /** Returns a copy that stores the state accompanying its database in this directory. */
-    public EngineConfig keepingIn(Path folder) {
+    public EngineConfig withDataDirectory(Path directory) {
         return new EngineConfig(
                 nodeId,
                 database,
@@ -118,8 +118,8 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 recordKey,
-                Optional.of(folder),
-                snapshotEach,
+                Optional.of(directory),
+                snapshotInterval,
                 channels,
                 documents,
                 directDeployment,
@@ -127,7 +127,7 @@ public record EngineConfig(
     }
 
     /** Returns a copy that takes a snapshot every {@code leaves} leaves. For tests. */
-    public EngineConfig snapshottingEach(long leaves) {
+    public EngineConfig withSnapshotInterval(long leaves) {
         return new EngineConfig(
                 nodeId,
                 database,
@@ -136,7 +136,7 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 recordKey,
-                keptIn,
+                dataDirectory,
                 leaves,
                 channels,
                 documents,
@@ -145,7 +145,7 @@ public record EngineConfig(
     }
 
     /** Returns a copy that sends notifications through these channels. */
-    public EngineConfig notifying(List<NoticeChannel> ways) {
+    public EngineConfig withChannels(List<NotificationChannel> newChannels) {
         return new EngineConfig(
                 nodeId,
                 database,
@@ -154,16 +154,16 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 recordKey,
-                keptIn,
-                snapshotEach,
-                ways,
+                dataDirectory,
+                snapshotInterval,
+                newChannels,
                 documents,
                 directDeployment,
                 timers);
     }
 
     /** Returns a copy with this document policy. */
-    public EngineConfig taking(DocumentRules rules) {
+    public EngineConfig withDocumentPolicy(DocumentPolicy policy) {
         return new EngineConfig(
                 nodeId,
                 database,
@@ -172,16 +172,16 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 recordKey,
-                keptIn,
-                snapshotEach,
+                dataDirectory,
+                snapshotInterval,
                 channels,
-                rules,
+                policy,
                 directDeployment,
                 timers);
     }
 
     /** Returns a copy that allows or forbids deployment by a single analyst. */
-    public EngineConfig deployingDirectly(boolean allowed) {
+    public EngineConfig withDirectDeployment(boolean allowed) {
         return new EngineConfig(
                 nodeId,
                 database,
@@ -190,8 +190,8 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 recordKey,
-                keptIn,
-                snapshotEach,
+                dataDirectory,
+                snapshotInterval,
                 channels,
                 documents,
                 allowed,
@@ -208,8 +208,8 @@ public record EngineConfig(
                 checks,
                 runJobs,
                 recordKey,
-                keptIn,
-                snapshotEach,
+                dataDirectory,
+                snapshotInterval,
                 channels,
                 documents,
                 directDeployment,
@@ -217,27 +217,27 @@ public record EngineConfig(
     }
 
     /** Returns the configuration for a shard's engine. Each additional shard has its own directory or schema. */
-    public EngineConfig ofShard(String name) {
-        if (!name.matches(Shards.NAME)) {
+    public EngineConfig forShard(String name) {
+        if (!name.matches(ShardRegistry.NAME_PATTERN)) {
             throw new IllegalArgumentException("invalid shard name '" + name + "'");
         }
-        if (name.equals(Shards.MAIN)) {
+        if (name.equals(ShardRegistry.MAIN)) {
             return this;
         }
-        Optional<Path> folder = stateFolder().map(main -> main.resolve("shards").resolve(name));
-        Database own = database instanceof Database.Postgres server
-                ? server.in("shard_" + name)
-                : new Database.H2(folder.orElseThrow().resolve("h2"));
+        Optional<Path> directory = stateDirectory().map(main -> main.resolve("shards").resolve(name));
+        Database shardDatabase = database instanceof Database.Postgres server
+                ? server.withSchema("shard_" + name)
+                : new Database.H2(directory.orElseThrow().resolve("h2"));
         return new EngineConfig(
                 nodeId,
-                own,
+                shardDatabase,
                 clock,
                 services,
                 checks,
                 runJobs,
                 recordKey,
-                folder,
-                snapshotEach,
+                directory,
+                snapshotInterval,
                 channels,
                 documents,
                 directDeployment,
@@ -245,20 +245,20 @@ public record EngineConfig(
     }
 
     /** Returns the office's business calendar; empty if no service starts legal clocks. */
-    public Optional<Counting> counting() {
-        return services.stream().flatMap(service -> service.counting().stream()).findFirst();
+    public Optional<BusinessCalendar> businessCalendar() {
+        return services.stream().flatMap(service -> service.calendar().stream()).findFirst();
     }
 
     /** Returns the directory for state stored alongside the database; empty if that state is held in memory. */
-    public Optional<Path> stateFolder() {
-        return keptIn.or(() -> database instanceof Database.H2 h2 ? Optional.of(h2.folder()) : Optional.empty());
+    public Optional<Path> stateDirectory() {
+        return dataDirectory.or(() -> database instanceof Database.H2 h2 ? Optional.of(h2.directory()) : Optional.empty());
     }
 
     /** The database of a node. */
     public sealed interface Database {
 
         /** An embedded H2 database stored in a directory. */
-        record H2(Path folder) implements Database {}
+        record H2(Path directory) implements Database {}
 
         /** An in-memory H2 database that is discarded on close. Used by sandbox engines. */
         record Memory() implements Database {}
@@ -271,13 +271,13 @@ public record EngineConfig(
          */
         record Postgres(String url, String user, String password, String schema) implements Database {
 
-            /** @throws Unusable if the URL is not a PostgreSQL URL or contains a password */
+            /** @throws UnusableException if the URL is not a PostgreSQL URL or contains a password */
             public Postgres {
                 if (!url.startsWith("jdbc:postgresql:")) {
-                    throw new Unusable("The database URL must start with jdbc:postgresql:. Nothing was started.");
+                    throw new UnusableException("The database URL must start with jdbc:postgresql:. Nothing was started.");
                 }
                 if (url.toLowerCase(Locale.ROOT).contains("password=")) {
-                    throw new Unusable("The database URL must not contain a password, because URLs are logged. Nothing"
+                    throw new UnusableException("The database URL must not contain a password, because URLs are logged. Nothing"
                             + " was started; use a password file instead.");
                 }
             }
@@ -287,9 +287,9 @@ public record EngineConfig(
                 this(url, user, password, "");
             }
 
-            private Postgres in(String own) {
+            private Postgres withSchema(String newSchema) {
                 return new Postgres(
-                        url + (url.contains("?") ? "&" : "?") + "currentSchema=" + own, user, password, own);
+                        url + (url.contains("?") ? "&" : "?") + "currentSchema=" + newSchema, user, password, newSchema);
             }
 
             @Override
@@ -299,15 +299,15 @@ public record EngineConfig(
         }
 
         /** Thrown if the configured database cannot be used. The message gives the operator the cause and the fix. */
-        final class Unusable extends RuntimeException {
+        final class UnusableException extends RuntimeException {
             private static final long serialVersionUID = 1;
 
-            private Unusable(String why) {
-                super(why);
+            private UnusableException(String message) {
+                super(message);
             }
 
-            public Unusable(String why, Throwable cause) {
-                super(why, cause);
+            public UnusableException(String message, Throwable cause) {
+                super(message, cause);
             }
         }
     }

@@ -17,8 +17,8 @@ public abstract sealed class EngineException extends RuntimeException {
         this(code, details, code + (details.isEmpty() ? "" : " " + details), cause);
     }
 
-    private EngineException(String code, Map<String, Object> details, String logged, Throwable cause) {
-        super(logged, cause);
+    private EngineException(String code, Map<String, Object> details, String message, Throwable cause) {
+        super(message, cause);
         this.code = code;
         this.details = Map.copyOf(details);
     }
@@ -60,7 +60,7 @@ public abstract sealed class EngineException extends RuntimeException {
         }
 
         /** Returns whether the cause is an unreachable database. */
-        public boolean ofDatabase() {
+        public boolean isDatabaseUnavailable() {
             return code().equals(NO_DATABASE);
         }
     }
@@ -84,7 +84,7 @@ public abstract sealed class EngineException extends RuntimeException {
     /** The command may or may not have taken effect. Check the case before retrying. */
     public static final class UnknownOutcome extends EngineException {
         public UnknownOutcome(UUID recordId, Throwable cause) {
-            super("unknown-outcome", Map.of("record", RecordId.text(recordId)), cause);
+            super("unknown-outcome", Map.of("record", RecordId.format(recordId)), cause);
         }
     }
 
@@ -172,7 +172,7 @@ public abstract sealed class EngineException extends RuntimeException {
         }
 
         /** An automated step failed. The exception and its location are only logged. */
-        public static Failed ofWork(Throwable cause) {
+        public static Failed ofServiceTask(Throwable cause) {
             return new Failed(cause, "work-failed");
         }
 

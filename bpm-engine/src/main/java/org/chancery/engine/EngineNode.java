@@ -11,45 +11,45 @@ import java.util.Optional;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.function.Consumer;
-import org.chancery.engine.casefile.EngineKeys;
-import org.chancery.engine.casefile.Transactions;
-import org.chancery.engine.casework.Casework;
-import org.chancery.engine.casework.Deploying;
-import org.chancery.engine.casework.PublicGround;
-import org.chancery.engine.casework.WhileOpen;
-import org.chancery.engine.cluster.Abreast;
-import org.chancery.engine.cluster.Clustered;
-import org.chancery.engine.cluster.Desks;
-import org.chancery.engine.cluster.ModelLine;
-import org.chancery.engine.conformance.LedgerJudge;
-import org.chancery.engine.conformance.Opinions;
-import org.chancery.engine.gate.DatabaseAway;
-import org.chancery.engine.gate.EngineSettings;
-import org.chancery.engine.gate.Gate;
-import org.chancery.engine.gate.GateRetry;
-import org.chancery.engine.gate.GateSteps;
+import org.chancery.engine.persistence.EngineSubjectKeyStore;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.cases.EngineBootstrap;
+import org.chancery.engine.cases.StartupDeployer;
+import org.chancery.engine.cases.PublicReasonValidator;
+import org.chancery.engine.cases.LeaderLifecycle;
+import org.chancery.engine.cluster.ReadBarrier;
+import org.chancery.engine.cluster.ClusteredServices;
+import org.chancery.engine.cluster.EngineServices;
+import org.chancery.engine.cluster.PeerModelSource;
+import org.chancery.engine.conformance.BpmnConformanceChecker;
+import org.chancery.engine.conformance.LocalCheckerRegistry;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
+import org.chancery.engine.gate.ProcessEngineConfigurer;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.engine.gate.StartupRetry;
+import org.chancery.engine.gate.CommitFailpoints;
 import org.chancery.engine.gate.GatedDataSource;
 import org.chancery.engine.gate.PrivatePart;
-import org.chancery.engine.gate.Records;
-import org.chancery.engine.model.Rehearsal;
-import org.chancery.engine.replay.AuditRun;
-import org.chancery.engine.replay.ConformanceRun;
-import org.chancery.engine.replay.DatabaseRepair;
-import org.chancery.engine.replay.EngineCaches;
-import org.chancery.engine.replay.Genesis;
-import org.chancery.engine.replay.HeadStart;
-import org.chancery.engine.replay.IntegrityDesk;
-import org.chancery.engine.replay.Keeper;
-import org.chancery.engine.replay.NodeDatabase;
-import org.chancery.engine.replay.SchemaScripts;
-import org.chancery.engine.replay.WorkCount;
-import org.chancery.engine.shard.OwnShard;
-import org.chancery.engine.shard.ShardCopy;
-import org.chancery.ledger.Judge;
-import org.chancery.ledger.Judges;
+import org.chancery.engine.gate.LedgerRecordFactory;
+import org.chancery.engine.model.ModelCacheWarmer;
+import org.chancery.engine.recovery.DatabaseAuditor;
+import org.chancery.engine.recovery.OfflineConformanceCheck;
+import org.chancery.engine.recovery.OfflineDatabaseRepair;
+import org.chancery.engine.recovery.EngineCacheInvalidator;
+import org.chancery.engine.recovery.GenesisInitializer;
+import org.chancery.engine.recovery.SnapshotBootstrap;
+import org.chancery.engine.recovery.DefaultIntegrityService;
+import org.chancery.engine.recovery.RecoveryCoordinator;
+import org.chancery.engine.recovery.NodeDatabase;
+import org.chancery.engine.recovery.SchemaInstaller;
+import org.chancery.engine.recovery.WorkloadQuery;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardReplica;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.PersonKeys;
+import org.chancery.ledger.SubjectKeyStore;
 import org.operaton.bpm.engine.ProcessEngine;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
@@ -59,86 +59,86 @@ import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
  */
 public final class EngineNode implements Engine {
 
-    private static final long PATIENCE_MILLIS = 30_000;
+    private static final long TIMEOUT_MILLIS = 30_000;
 
     private final HikariDataSource database;
-    private final Gate gate;
-    private final Keeper keeper;
+    private final CommitGate gate;
+    private final RecoveryCoordinator recovery;
     private final Ledger ledger;
     private final InstantSource clock;
-    private final PersonKeys keys;
-    private final OwnShard shard;
+    private final SubjectKeyStore keys;
+    private final ShardContext shard;
     private final ProcessEngine engine;
-    private final Casework.Faces faces;
-    private final Desks desks;
-    private final Optional<Abreast> abreast;
-    private final IntegrityDesk integrity;
-    private final Opinions opinions = new Opinions();
+    private final EngineBootstrap.Components components;
+    private final EngineServices services;
+    private final Optional<ReadBarrier> readBarrier;
+    private final DefaultIntegrityService integrity;
+    private final LocalCheckerRegistry checkers = new LocalCheckerRegistry();
 
-    private EngineNode(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps, OwnShard shard) {
+    private EngineNode(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
         this.shard = shard;
         this.ledger = ledger;
         this.clock = config.clock();
         this.keys = keys;
-        ledger.members().ifPresent(members -> members.reads(Records.VERSION));
-        NodeDatabase.Ready ready = NodeDatabase.prepare(
+        ledger.messaging().ifPresent(members -> members.setSupportedFormat(LedgerRecordFactory.VERSION));
+        NodeDatabase.Prepared ready = NodeDatabase.prepare(
                 config.database(),
-                opened -> new Genesis(new SchemaScripts(), config.recordKey(), shard.firstVersion())
-                        .prepare(config.nodeId(), opened, ledger, config.clock(), steps, PATIENCE_MILLIS));
+                opened -> new GenesisInitializer(new SchemaInstaller(), config.recordKey(), shard.initialVersion())
+                        .prepare(config.nodeId(), opened, ledger, config.clock(), failpoints, TIMEOUT_MILLIS));
         database = ready.database();
         gate = ready.gate();
-        keeper = new Keeper(gate, ledger, database);
-        Runnable closing = () -> {};
+        recovery = new RecoveryCoordinator(gate, ledger, database);
+        Runnable cleanup = () -> {};
         try {
-            HeadStart.take(config, ledger, database, gate);
-            keeper.start();
-            keeper.awaitServing(PATIENCE_MILLIS);
-            Casework casework = new Casework(config, new EngineKeys(keys), shard);
-            GateRetry retry = new GateRetry(gate, PATIENCE_MILLIS);
-            ProcessEngineConfigurationImpl settings = retry.get(() -> build(config, casework));
+            SnapshotBootstrap.run(config, ledger, database, gate);
+            recovery.start();
+            recovery.awaitServing(TIMEOUT_MILLIS);
+            EngineBootstrap bootstrap = new EngineBootstrap(config, new EngineSubjectKeyStore(keys), shard);
+            StartupRetry retry = new StartupRetry(gate, TIMEOUT_MILLIS);
+            ProcessEngineConfigurationImpl settings = retry.get(() -> buildProcessEngine(config, bootstrap));
             engine = settings.getProcessEngine();
-            closing = engine::close;
-            faces = casework.open(settings, ledger, this::open, opinions::of, this::reached);
-            closing = this::closeEngine;
-            desks = ledger.members()
-                    .map(members -> Clustered.join(faces.desks(), ledger, members, gate::isOpen, new Replayed(keeper)))
-                    .orElseGet(faces::desks);
-            abreast = ledger.members()
-                    .map(members -> new Abreast(
-                            members, gate::isOpen, () -> ledger.head().size(), keeper::awaitHeld));
-            ledger.members().ifPresent(members -> ModelLine.answer(members, models()::byHash, gate.held()::below));
-            shard.copies().add(copy(new Transactions(settings)));
-            EngineCaches caches = new EngineCaches(settings);
-            gate.onRefusal(caches::drop);
-            gate.onForget(faces.models()::forget);
-            Deploying deploying = new Deploying(() -> retry.get(() -> {
-                faces.deployServices().run();
+            cleanup = engine::close;
+            components = bootstrap.open(settings, ledger, this::decryptPrivatePart, checkers::result, this::latestStateHash);
+            cleanup = this::closeEngine;
+            services = ledger.messaging()
+                    .map(members -> ClusteredServices.join(components.services(), ledger, members, gate::isOpen, new ReplayProgress(recovery)))
+                    .orElseGet(components::services);
+            readBarrier = ledger.messaging()
+                    .map(members -> new ReadBarrier(
+                            members, gate::isOpen, () -> ledger.head().size(), recovery::awaitApplied));
+            ledger.messaging().ifPresent(members -> PeerModelSource.serve(members, models()::findByHash, gate.appliedLeaves()::watermark));
+            shard.replicas().add(createReplica(new TransactionRunner(settings)));
+            EngineCacheInvalidator caches = new EngineCacheInvalidator(settings);
+            gate.onRejection(caches::invalidateAll);
+            gate.onCacheInvalidation(components.models()::clearCache);
+            StartupDeployer deployer = new StartupDeployer(() -> retry.get(() -> {
+                components.deployServices().run();
                 return true;
             }));
-            boolean standby = standsBy(keeper.availability());
+            boolean standby = isStandby(recovery.availability());
             if (!standby) {
-                deploying.once();
+                deployer.deployOnce();
             }
-            keeper.attach(new WhileOpen(
+            recovery.attach(new LeaderLifecycle(
                     caches,
-                    deploying,
-                    faces.rounds(),
+                    deployer,
+                    components.leaderTasks(),
                     config.runJobs() ? Optional.of(settings.getJobExecutor()) : Optional.empty(),
                     config.timers().jobPolling()));
             if (standby) {
-                Rehearsal.of(settings, faces.models());
+                ModelCacheWarmer.warmUp(settings, components.models());
             }
-            faces.readAhead().begin();
-            integrity = IntegrityDesk.open(
-                    config, ledger, database, gate, keeper, desks.restorations(), faces.rounds()::soon);
+            components.prefetcher().start();
+            integrity = DefaultIntegrityService.open(
+                    config, ledger, database, gate, recovery, services.restorations(), components.leaderTasks()::trigger);
         } catch (RuntimeException e) {
-            shard.copies().remove(shard.name());
-            keeper.giveLead();
-            keeper.close();
+            shard.replicas().remove(shard.name());
+            recovery.transferLeadership();
+            recovery.close();
             try {
-                closing.run();
-            } catch (RuntimeException also) {
-                e.addSuppressed(also);
+                cleanup.run();
+            } catch (RuntimeException suppressed) {
+                e.addSuppressed(suppressed);
             }
             NodeDatabase.close(database);
             throw e;
@@ -150,39 +150,39 @@ public final class EngineNode implements Engine {
      * gate and deploys new or changed services. Sets the JVM's default time zone to UTC.
      *
      * @throws EngineException.NoQuorum if no leader is found within 30 seconds
-     * @throws org.chancery.engine.replay.Divergence if the database does not match the ledger
+     * @throws org.chancery.engine.recovery.LedgerDivergenceException if the database does not match the ledger
      */
-    public static Engine start(EngineConfig config, Ledger ledger, PersonKeys keys) {
-        return start(config, ledger, keys, GateSteps.NONE);
+    public static Engine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys) {
+        return start(config, ledger, keys, CommitFailpoints.NONE);
     }
 
     /** Starts a node that reports each commit stage to the given failpoints. For fault injection tests. */
-    public static Engine start(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps) {
-        return start(config, ledger, keys, steps, OwnShard.alone(config.clock()));
+    public static Engine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
+        return start(config, ledger, keys, failpoints, ShardContext.standalone(config.clock()));
     }
 
-    static Engine start(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps, OwnShard shard) {
+    static Engine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints, ShardContext shard) {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
-        return new EngineNode(config, ledger, keys, steps, shard);
+        return new EngineNode(config, ledger, keys, failpoints, shard);
     }
 
     /**
      * Compares a stopped node's database with the ledger without changing either.
      *
-     * @throws org.chancery.engine.replay.Divergence if the ledger itself cannot be replayed
+     * @throws org.chancery.engine.recovery.LedgerDivergenceException if the ledger itself cannot be replayed
      * @throws org.chancery.ledger.LedgerException if the ledger or the subject keys cannot be read
      */
-    public static StoppedAudit auditStopped(EngineConfig.Database database, Ledger ledger, PersonKeys keys) {
-        return new AuditRun(ledger, keys).ofStopped(database);
+    public static OfflineAuditResult auditStopped(EngineConfig.Database database, Ledger ledger, SubjectKeyStore keys) {
+        return new DatabaseAuditor(ledger, keys).auditOffline(database);
     }
 
     /**
      * Restores rows in a stopped node's database. The repair is recorded in the ledger at the next start.
      *
-     * @param ground stored permanently in the ledger as plaintext
+     * @param reason stored permanently in the ledger as plaintext
      */
-    public static StoppedRepair repairStopped(EngineConfig config, Ledger ledger, String ground) {
-        return new DatabaseRepair(config, ledger).make(PublicGround.inForm(ground));
+    public static OfflineRepairResult repairStopped(EngineConfig config, Ledger ledger, String reason) {
+        return new OfflineDatabaseRepair(config, ledger).run(PublicReasonValidator.validateFormat(reason));
     }
 
     /**
@@ -191,111 +191,111 @@ public final class EngineNode implements Engine {
      * @param locale language of the findings: Chinese, otherwise English
      * @param clock the local clock; nothing is reported overdue until it is also due by this clock
      */
-    public static ConformanceReport conformance(Ledger ledger, Locale locale, InstantSource clock) {
-        return new ConformanceRun(ledger, locale, clock).report();
+    public static ConformanceReport checkConformance(Ledger ledger, Locale locale, InstantSource clock) {
+        return new OfflineConformanceCheck(ledger, locale, clock).report();
     }
 
     /** Creates a conformance checker for a witness that runs without an engine. */
-    public static Judge judge(Judges.Models models) {
-        return new LedgerJudge(models::byHash);
+    public static ConformanceChecker newConformanceChecker(ConformanceCheckerFactory.ModelSource models) {
+        return new BpmnConformanceChecker(models::findByHash);
     }
 
-    private ProcessEngineConfigurationImpl build(EngineConfig config, Casework casework) {
-        ProcessEngineConfigurationImpl settings = EngineSettings.configure(
+    private ProcessEngineConfigurationImpl buildProcessEngine(EngineConfig config, EngineBootstrap bootstrap) {
+        ProcessEngineConfigurationImpl settings = ProcessEngineConfigurer.configure(
                 config.nodeId() + "-" + UUID.randomUUID(),
                 new GatedDataSource(database, gate),
                 config.clock(),
-                List.of(casework.plugin()),
+                List.of(bootstrap.plugin()),
                 Map.of(),
                 Optional.of(gate));
         settings.buildProcessEngine();
         return settings;
     }
 
-    private ShardCopy copy(Transactions transactions) {
-        return new ShardCopy(
-                shard.name(), transactions, faces.models(), ledger, this::open, gate.held()::below, desks.registry());
+    private ShardReplica createReplica(TransactionRunner transactions) {
+        return new ShardReplica(
+                shard.name(), transactions, components.models(), ledger, this::decryptPrivatePart, gate.appliedLeaves()::watermark, services.registry());
     }
 
     /** Returns whether the node only serves reads, so start-up writes must wait until the gate opens. */
-    private static boolean standsBy(Availability now) {
-        return now == Availability.STANDBY || now == Availability.DISK_FULL;
+    private static boolean isStandby(EngineAvailability availability) {
+        return availability == EngineAvailability.STANDBY || availability == EngineAvailability.DISK_FULL;
     }
 
-    private Optional<StateHash> reached() {
-        return Optional.ofNullable(integrity).flatMap(IntegrityDesk::reached); // background tasks may start before the field is set
+    private Optional<StateHash> latestStateHash() {
+        return Optional.ofNullable(integrity).flatMap(DefaultIntegrityService::latestSnapshot); // background tasks may start before the field is set
     }
 
-    private Optional<PrivatePart> open(Leaf leaf) {
+    private Optional<PrivatePart> decryptPrivatePart(Leaf leaf) {
         return leaf.privatePart().length == 0
                 ? Optional.empty()
-                : Optional.of(PrivatePart.decode(ledger.cipher().open(leaf.id(), leaf.privatePart()), gate.schema()));
+                : Optional.of(PrivatePart.decode(ledger.cipher().decrypt(leaf.id(), leaf.privatePart()), gate.schema()));
     }
 
     @Override
-    public Models models() {
-        return desks.models();
+    public ModelService models() {
+        return services.models();
     }
 
     @Override
-    public Cases cases() {
-        return desks.cases();
+    public CaseService cases() {
+        return services.cases();
     }
 
     @Override
-    public Tasks tasks() {
-        return desks.tasks();
+    public UserTaskService tasks() {
+        return services.tasks();
     }
 
     @Override
-    public Workplace workplace() {
-        return desks.workplace();
+    public BackOfficeServices backOffice() {
+        return services.backOffice();
     }
 
     @Override
-    public ControlRoom controlRoom() {
-        return desks.controlRoom();
+    public CityServices city() {
+        return services.city();
     }
 
     @Override
-    public Workbench workbench() {
-        return desks.workbench();
+    public WorkbenchServices workbench() {
+        return services.workbench();
     }
 
     @Override
-    public Seals seals() {
-        return desks.seals();
+    public CaseCertificationService certifications() {
+        return services.certifications();
     }
 
     @Override
-    public Erasures erasures() {
-        return desks.erasures();
+    public ErasureService erasures() {
+        return services.erasures();
     }
 
     @Override
-    public Nodes nodes() {
-        return desks.nodes();
+    public ClusterNodeService nodes() {
+        return services.nodes();
     }
 
     @Override
-    public Ledgers ledgers() {
-        return desks.ledgers();
+    public SideLedgerAdminService ledgers() {
+        return services.ledgers();
     }
 
     @Override
     public AuditReport audit(Actor actor) {
-        if (!actor.is(Actor.Role.AUDITOR) && !actor.is(Actor.Role.ADMINISTRATOR)) {
+        if (!actor.hasRole(Actor.Role.AUDITOR) && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
             throw new EngineException.NotPermitted("audit.auditors-only", Map.of());
         }
         try {
-            return new AuditRun(ledger, keys).of(database, gate.held());
+            return new DatabaseAuditor(ledger, keys).audit(database, gate.appliedLeaves());
         } catch (SQLException e) {
-            throw DatabaseAway.reason(e).orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));
+            throw DatabaseOutageClassifier.classify(e).orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));
         }
     }
 
     @Override
-    public Integrity integrity() {
+    public IntegrityService integrity() {
         return integrity;
     }
 
@@ -305,31 +305,31 @@ public final class EngineNode implements Engine {
     }
 
     @Override
-    public Judge judge() {
-        return opinions.heard(new LedgerJudge(this::model, clock));
+    public ConformanceChecker newConformanceChecker() {
+        return checkers.register(new BpmnConformanceChecker(this::findModel, clock));
     }
 
     /** Finds a model, waiting for replay if needed, because a standby's database can lag behind its ledger. */
-    private Optional<byte[]> model(String sha256) {
-        return models().byHash(sha256).or(() -> {
-            if (ledger.members().isEmpty()) {
+    private Optional<byte[]> findModel(String sha256) {
+        return models().findByHash(sha256).or(() -> {
+            if (ledger.messaging().isEmpty()) {
                 return Optional.empty();
             }
-            new Replayed(keeper).await(ledger.head().size());
-            return models().byHash(sha256);
+            new ReplayProgress(recovery).await(ledger.head().size());
+            return models().findByHash(sha256);
         });
     }
 
-    private record Replayed(Keeper keeper) implements Clustered.Replay {
+    private record ReplayProgress(RecoveryCoordinator recovery) implements ClusteredServices.Replay {
         @Override
         public boolean hasDiverged() {
-            return keeper.divergence().isPresent();
+            return recovery.divergence().isPresent();
         }
 
         @Override
         public boolean await(long size) {
             try {
-                return keeper.awaitHeld(size, PATIENCE_MILLIS);
+                return recovery.awaitApplied(size, TIMEOUT_MILLIS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return false;
@@ -338,13 +338,13 @@ public final class EngineNode implements Engine {
     }
 
     @Override
-    public Availability availability() {
-        return keeper.availability();
+    public EngineAvailability availability() {
+        return recovery.availability();
     }
 
     @Override
-    public boolean catchUp(Duration atMost) {
-        return abreast.map(others -> others.await(atMost)).orElse(true);
+    public boolean catchUp(Duration timeout) {
+        return readBarrier.map(barrier -> barrier.await(timeout)).orElse(true);
     }
 
     @Override
@@ -354,27 +354,27 @@ public final class EngineNode implements Engine {
 
     @Override
     public long replayLag() {
-        return Math.max(0, ledger.head().size() - gate.held().below());
+        return Math.max(0, ledger.head().size() - gate.appliedLeaves().watermark());
     }
 
     @Override
-    public Workload workload() {
-        return WorkCount.at(clock.instant(), database);
+    public NodeWorkload workload() {
+        return WorkloadQuery.count(clock.instant(), database);
     }
 
     @Override
-    public void onCommit(Consumer<CommitTime> listener) {
+    public void onCommit(Consumer<CommitTiming> listener) {
         gate.onCommit(listener);
     }
 
     /** Registers a listener that is called when database rows are found to have been wrong. */
-    void onForget(Runnable memory) {
-        gate.onForget(memory);
+    void onCacheInvalidation(Runnable listener) {
+        gate.onCacheInvalidation(listener);
     }
 
     /** Runs the leader's periodic background tasks now and waits for them. For tests that control the clock. */
     public void runBackgroundTasks() {
-        faces.rounds().runAndWait();
+        components.leaderTasks().runAndWait();
     }
 
     /** Returns the process engine, for the REST endpoint. Its transactions also pass through the commit gate. */
@@ -385,16 +385,16 @@ public final class EngineNode implements Engine {
     @Override
     public void close() {
         integrity.close();
-        keeper.giveLead();
-        keeper.close(); // close first, or it could start jobs on a closed engine
-        shard.copies().remove(shard.name());
+        recovery.transferLeadership();
+        recovery.close(); // close first, or it could start jobs on a closed engine
+        shard.replicas().remove(shard.name());
         closeEngine();
         NodeDatabase.close(database);
     }
 
     private void closeEngine() {
-        faces.rounds().close();
-        faces.readAhead().close();
+        components.leaderTasks().close();
+        components.prefetcher().close();
         engine.close();
     }
 }

@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.chancery.engine.cluster.ModelLine;
-import org.chancery.engine.conformance.LedgerJudge;
-import org.chancery.engine.membership.Upgrades;
+import org.chancery.engine.cluster.PeerModelSource;
+import org.chancery.engine.conformance.BpmnConformanceChecker;
+import org.chancery.engine.membership.SchemaUpgrader;
 import org.chancery.ledger.Ledger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
 public final class LogOnlyNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogOnlyNode.class);
-    private static final long PACE_MILLIS = 1_000;
+    private static final long POLL_INTERVAL_MILLIS = 1_000;
 
     private final Ledger main;
-    private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("shards").factory());
 
     /** Names of the shards that have a checker. Confined to the scheduler thread. */
-    private final Set<String> judged = new HashSet<>();
+    private final Set<String> attachedShards = new HashSet<>();
 
     private LogOnlyNode(Ledger main) {
         this.main = main;
@@ -35,19 +35,19 @@ public final class LogOnlyNode implements AutoCloseable {
 
     /** @param main the main ledger of a cluster node */
     public static LogOnlyNode start(Ledger main) {
-        Upgrades.answer(main.members().orElseThrow());
+        SchemaUpgrader.registerHandler(main.messaging().orElseThrow());
         LogOnlyNode node = new LogOnlyNode(main);
-        node.judge(main);
-        node.watch.scheduleWithFixedDelay(node::followShards, 0, PACE_MILLIS, TimeUnit.MILLISECONDS);
+        node.attachChecker(main);
+        node.scheduler.scheduleWithFixedDelay(node::attachToNewShards, 0, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
         return node;
     }
 
-    private void followShards() {
+    private void attachToNewShards() {
         try {
-            main.sides().all().forEach((name, side) -> {
-                if (side.shard() && !judged.contains(name)) {
-                    judge(main.sides().ledger(name).orElseThrow());
-                    judged.add(name);
+            main.sideLedgers().all().forEach((name, side) -> {
+                if (side.shard() && !attachedShards.contains(name)) {
+                    attachChecker(main.sideLedgers().ledger(name).orElseThrow());
+                    attachedShards.add(name);
                 }
             });
         } catch (RuntimeException e) { // e.g. the shard's voter is unavailable; throwing would cancel the next run
@@ -55,14 +55,14 @@ public final class LogOnlyNode implements AutoCloseable {
         }
     }
 
-    private void judge(Ledger ledger) {
-        ModelLine models = new ModelLine(
-                ledger.members().orElseThrow(), () -> ledger.status().head().size(), watch::isShutdown);
-        ledger.witnesses().judge(() -> new LedgerJudge(models::byHash));
+    private void attachChecker(Ledger ledger) {
+        PeerModelSource models = new PeerModelSource(
+                ledger.messaging().orElseThrow(), () -> ledger.status().head().size(), scheduler::isShutdown);
+        ledger.witnesses().startChecking(() -> new BpmnConformanceChecker(models::findByHash));
     }
 
     @Override
     public void close() {
-        watch.close();
+        scheduler.close();
     }
 }

@@ -33,10 +33,10 @@ public record ModelFiles(SortedMap<String, String> texts) {
     }
 
     /** @param suffix e.g. {@code .dmn} */
-    public SortedMap<String, String> ending(String suffix) {
-        SortedMap<String, String> some = new TreeMap<>(texts);
-        some.keySet().removeIf(name -> !name.endsWith(suffix));
-        return some;
+    public SortedMap<String, String> filterBySuffix(String suffix) {
+        SortedMap<String, String> matching = new TreeMap<>(texts);
+        matching.keySet().removeIf(name -> !name.endsWith(suffix));
+        return matching;
     }
 
     /** Returns a copy with the given files added, replacing any of the same name. */
@@ -46,7 +46,7 @@ public record ModelFiles(SortedMap<String, String> texts) {
         return new ModelFiles(all);
     }
 
-    /** Returns the deployable files in the format expected by {@link Models#deploy}. */
+    /** Returns the deployable files in the format expected by {@link ModelService#deploy}. */
     public Map<String, byte[]> resources() {
         SortedMap<String, byte[]> resources = new TreeMap<>();
         texts.forEach((name, text) -> resources.put(name, text.getBytes(StandardCharsets.UTF_8)));

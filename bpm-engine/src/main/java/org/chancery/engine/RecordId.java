@@ -10,7 +10,7 @@ public final class RecordId {
     private RecordId() {}
 
     /** Formats an id as 22 characters. */
-    public static String text(UUID id) {
+    public static String format(UUID id) {
         byte[] bytes = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(id.getMostSignificantBits())
                 .putLong(id.getLeastSignificantBits())

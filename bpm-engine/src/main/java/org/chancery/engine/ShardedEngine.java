@@ -4,56 +4,57 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import org.chancery.engine.gate.GateSteps;
-import org.chancery.engine.routing.Applicants;
-import org.chancery.engine.routing.RoutedCases;
-import org.chancery.engine.routing.RoutedDeadlines;
-import org.chancery.engine.routing.RoutedDispatch;
-import org.chancery.engine.routing.RoutedDuties;
-import org.chancery.engine.routing.RoutedErasures;
-import org.chancery.engine.routing.RoutedInboxes;
-import org.chancery.engine.routing.RoutedInsights;
-import org.chancery.engine.routing.RoutedLogins;
-import org.chancery.engine.routing.RoutedModels;
-import org.chancery.engine.routing.RoutedNotices;
-import org.chancery.engine.routing.RoutedOperations;
-import org.chancery.engine.routing.RoutedPapers;
-import org.chancery.engine.routing.RoutedRatings;
-import org.chancery.engine.routing.RoutedSeals;
-import org.chancery.engine.routing.RoutedStatistics;
-import org.chancery.engine.routing.RoutedTasks;
-import org.chancery.engine.routing.RunningShards;
-import org.chancery.engine.shard.OwnShard;
-import org.chancery.engine.shard.ShardCopies;
-import org.chancery.engine.shard.ShardKeys;
-import org.chancery.ledger.Judge;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.engine.routing.CrossShardApplicantLookup;
+import org.chancery.engine.routing.RoutingCaseService;
+import org.chancery.engine.routing.RoutingSlaService;
+import org.chancery.engine.routing.RoutingCityCaseService;
+import org.chancery.engine.routing.RoutingOrganisationService;
+import org.chancery.engine.routing.RoutingErasureService;
+import org.chancery.engine.routing.RoutingInboxService;
+import org.chancery.engine.routing.RoutingProcessMiningService;
+import org.chancery.engine.routing.RoutingLoginService;
+import org.chancery.engine.routing.RoutingModelService;
+import org.chancery.engine.routing.RoutingNotificationService;
+import org.chancery.engine.routing.RoutingProcessAdminService;
+import org.chancery.engine.routing.RoutingDocumentService;
+import org.chancery.engine.routing.RoutingRatingService;
+import org.chancery.engine.routing.RoutingCaseCertificationService;
+import org.chancery.engine.routing.RoutingStatisticsService;
+import org.chancery.engine.routing.RoutingUserTaskService;
+import org.chancery.engine.routing.DefaultShardRegistry;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.LocalShardReplicas;
+import org.chancery.engine.shard.ShardScopedSubjectKeyStore;
+import org.chancery.ledger.ConformanceChecker;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.PersonKeys;
+import org.chancery.ledger.SubjectKeyStore;
 
 /**
- * Combines the engines of all {@linkplain Shards shards} on a node. Cases, tasks, certifications, erasures and models
- * span all shards. Lists omit any shard that is not running on this node, as reported by {@link Shards#all}.
+ * Combines the engines of all {@linkplain ShardRegistry shards} on a node. Cases, tasks, certifications, erasures and
+ * models span all shards. Lists omit any shard that is not running on this node, as reported by
+ * {@link ShardRegistry#all}.
  *
  * <p>Methods that concern a single ledger or database apply to the main shard: {@link #ledger}, {@link #integrity},
- * {@link #audit}, {@link #availability}, {@link #judge} and {@link Cases#latestStatus}. Use {@link Shards#engine} for
- * the others.
+ * {@link #audit}, {@link #availability}, {@link #newConformanceChecker} and {@link CaseService#latestStatus}. Use
+ * {@link ShardRegistry#engine} for the others.
  */
 public final class ShardedEngine implements Engine {
 
     private final Engine main;
-    private final RunningShards shards;
-    private final Applicants applicants;
-    private final List<Runnable> changes = new CopyOnWriteArrayList<>();
-    private final List<Consumer<CommitTime>> commits = new CopyOnWriteArrayList<>();
+    private final DefaultShardRegistry shards;
+    private final CrossShardApplicantLookup applicants;
+    private final List<Runnable> changeListeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<CommitTiming>> commitListeners = new CopyOnWriteArrayList<>();
 
-    private ShardedEngine(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps) {
-        ShardCopies copies = new ShardCopies();
-        main = heard(EngineNode.start(config, ledger, keys, steps, new OwnShard(Shards.MAIN, copies, config.clock())));
-        shards = new RunningShards(main, copies, (name, own) -> {
-            OwnShard shard = new OwnShard(name, copies, config.clock());
-            return judged(heard(EngineNode.start(config.ofShard(name), own, keysOf(name, keys), steps, shard)));
+    private ShardedEngine(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
+        LocalShardReplicas replicas = new LocalShardReplicas();
+        main = forwardEvents(EngineNode.start(config, ledger, keys, failpoints, new ShardContext(ShardRegistry.MAIN, replicas, config.clock())));
+        shards = new DefaultShardRegistry(main, replicas, (name, shardLedger) -> {
+            ShardContext shard = new ShardContext(name, replicas, config.clock());
+            return attachChecker(forwardEvents(EngineNode.start(config.forShard(name), shardLedger, keysForShard(name, keys), failpoints, shard)));
         });
-        applicants = new Applicants(shards, keys);
+        applicants = new CrossShardApplicantLookup(shards, keys);
     }
 
     /**
@@ -62,13 +63,13 @@ public final class ShardedEngine implements Engine {
      *
      * @param ledger the main ledger
      */
-    public static ShardedEngine start(EngineConfig config, Ledger ledger, PersonKeys keys) {
-        return start(config, ledger, keys, GateSteps.NONE);
+    public static ShardedEngine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys) {
+        return start(config, ledger, keys, CommitFailpoints.NONE);
     }
 
     /** Starts an engine that reports every shard's commit stages to the failpoints. For fault injection tests. */
-    public static ShardedEngine start(EngineConfig config, Ledger ledger, PersonKeys keys, GateSteps steps) {
-        ShardedEngine engine = new ShardedEngine(config, ledger, keys, steps);
+    public static ShardedEngine start(EngineConfig config, Ledger ledger, SubjectKeyStore keys, CommitFailpoints failpoints) {
+        ShardedEngine engine = new ShardedEngine(config, ledger, keys, failpoints);
         try {
             engine.shards.start();
             return engine;
@@ -79,19 +80,19 @@ public final class ShardedEngine implements Engine {
     }
 
     /** Returns one shard's view of the shared subject key store. */
-    public static PersonKeys keysOf(String shard, PersonKeys all) {
-        return ShardKeys.of(shard, all);
+    public static SubjectKeyStore keysForShard(String shard, SubjectKeyStore all) {
+        return ShardScopedSubjectKeyStore.of(shard, all);
     }
 
-    private Engine heard(Engine shard) {
-        shard.onChange(() -> changes.forEach(Runnable::run));
-        shard.onCommit(time -> commits.forEach(listener -> listener.accept(time)));
+    private Engine forwardEvents(Engine shard) {
+        shard.onChange(() -> changeListeners.forEach(Runnable::run));
+        shard.onCommit(timing -> commitListeners.forEach(listener -> listener.accept(timing)));
         return shard;
     }
 
-    private static Engine judged(Engine shard) {
+    private static Engine attachChecker(Engine shard) {
         try {
-            shard.ledger().witnesses().judge(shard::judge);
+            shard.ledger().witnesses().startChecking(shard::newConformanceChecker);
             return shard;
         } catch (RuntimeException e) {
             shard.close();
@@ -99,7 +100,7 @@ public final class ShardedEngine implements Engine {
         }
     }
 
-    public Shards shards() {
+    public ShardRegistry shards() {
         return shards;
     }
 
@@ -109,72 +110,72 @@ public final class ShardedEngine implements Engine {
     }
 
     @Override
-    public Models models() {
-        return new RoutedModels(shards);
+    public ModelService models() {
+        return new RoutingModelService(shards);
     }
 
     @Override
-    public Cases cases() {
-        return new RoutedCases(shards, applicants);
+    public CaseService cases() {
+        return new RoutingCaseService(shards, applicants);
     }
 
     @Override
-    public Tasks tasks() {
-        return new RoutedTasks(shards);
+    public UserTaskService tasks() {
+        return new RoutingUserTaskService(shards);
     }
 
     @Override
-    public Workplace workplace() {
-        return new Workplace(
-                new RoutedInboxes(shards),
-                new RoutedPapers(shards),
-                new RoutedDeadlines(shards),
-                new RoutedDuties(shards),
-                new RoutedOperations(shards),
-                new RoutedStatistics(shards),
-                new RoutedNotices(shards),
-                new RoutedRatings(shards),
-                new RoutedLogins(shards, applicants));
+    public BackOfficeServices backOffice() {
+        return new BackOfficeServices(
+                new RoutingInboxService(shards),
+                new RoutingDocumentService(shards),
+                new RoutingSlaService(shards),
+                new RoutingOrganisationService(shards),
+                new RoutingProcessAdminService(shards),
+                new RoutingStatisticsService(shards),
+                new RoutingNotificationService(shards),
+                new RoutingRatingService(shards),
+                new RoutingLoginService(shards, applicants));
     }
 
     /** City services belong to the main shard; only the city case service queries every shard. */
     @Override
-    public ControlRoom controlRoom() {
-        ControlRoom one = main.controlRoom();
-        return new ControlRoom(
-                one.devices(), one.alerts(), new RoutedDispatch(one.dispatch(), shards), one.households());
+    public CityServices city() {
+        CityServices mainServices = main.city();
+        return new CityServices(
+                mainServices.devices(), mainServices.alerts(), new RoutingCityCaseService(mainServices.cityCases(), shards), mainServices.households());
     }
 
     @Override
-    public Workbench workbench() {
-        Workbench one = main.workbench();
-        return new Workbench(
-                one.drafts(),
-                one.checks(),
-                one.comparisons(),
-                one.scenarios(),
-                one.backtests(),
-                one.enactments(),
-                new RoutedInsights(shards));
+    public WorkbenchServices workbench() {
+        WorkbenchServices mainServices = main.workbench();
+        return new WorkbenchServices(
+                mainServices.drafts(),
+                mainServices.checks(),
+                mainServices.diffs(),
+                mainServices.scenarios(),
+                mainServices.backtests(),
+                mainServices.releases(),
+                new RoutingProcessMiningService(shards));
     }
 
     @Override
-    public Seals seals() {
-        return new RoutedSeals(shards);
+    public CaseCertificationService certifications() {
+        return new RoutingCaseCertificationService(shards);
     }
 
     @Override
-    public Erasures erasures() {
-        return new RoutedErasures(shards, applicants);
+    public ErasureService erasures() {
+        return new RoutingErasureService(shards, applicants);
     }
 
     @Override
-    public Nodes nodes() {
+    public ClusterNodeService nodes() {
         return main.nodes();
     }
 
     @Override
-    public Ledgers ledgers() {
+    public SideLedgerAdminService ledgers() {
         return main.ledgers();
     }
 
@@ -184,7 +185,7 @@ public final class ShardedEngine implements Engine {
     }
 
     @Override
-    public Integrity integrity() {
+    public IntegrityService integrity() {
         return main.integrity();
     }
 
@@ -194,12 +195,12 @@ public final class ShardedEngine implements Engine {
     }
 
     @Override
-    public Judge judge() {
-        return main.judge();
+    public ConformanceChecker newConformanceChecker() {
+        return main.newConformanceChecker();
     }
 
     @Override
-    public Availability availability() {
+    public EngineAvailability availability() {
         return main.availability();
     }
 
@@ -209,27 +210,27 @@ public final class ShardedEngine implements Engine {
     }
 
     @Override
-    public Workload workload() {
+    public NodeWorkload workload() {
         return shards.engines().stream()
                 .map(Engine::workload)
-                .reduce(Workload::plus)
+                .reduce(NodeWorkload::plus)
                 .orElseThrow();
     }
 
     @Override
-    public boolean catchUp(Duration atMost) {
-        return shards.catchUp(atMost);
+    public boolean catchUp(Duration timeout) {
+        return shards.catchUp(timeout);
     }
 
     @Override
     public AutoCloseable onChange(Runnable listener) {
-        changes.add(listener);
-        return () -> changes.remove(listener);
+        changeListeners.add(listener);
+        return () -> changeListeners.remove(listener);
     }
 
     @Override
-    public void onCommit(Consumer<CommitTime> listener) {
-        commits.add(listener);
+    public void onCommit(Consumer<CommitTiming> listener) {
+        commitListeners.add(listener);
     }
 
     @Override

@@ -12,13 +12,13 @@ import java.util.TreeSet;
  * type. It covers every row that the ledger determines, including the markers of applied leaves (ADR 0021).
  *
  * @param size the number of leaves that the state is derived from
- * @param tables the {@link org.chancery.engine.image.SetHash#digest} of each non-empty table's rows, in unpadded
+ * @param tables the {@link org.chancery.engine.rowimage.RowSetHash#digest} of each non-empty table's rows, in unpadded
  *     base64url
  */
 public record StateHash(long size, SortedMap<String, String> tables) {
 
     /** Type of the transition that records a state's {@code size}, and its {@link #total} as {@code hash}. */
-    public static final String RECORDED = "state-hashed";
+    public static final String TRANSITION_TYPE = "state-hashed";
 
     public StateHash {
         tables = Collections.unmodifiableSortedMap(new TreeMap<>(tables));
@@ -36,7 +36,7 @@ public record StateHash(long size, SortedMap<String, String> tables) {
     }
 
     /** Returns the tables that differ from another state. Indicates tampering or a fault only at equal size. */
-    public List<String> differing(StateHash other) {
+    public List<String> differingTables(StateHash other) {
         TreeSet<String> all = new TreeSet<>(tables.keySet());
         all.addAll(other.tables.keySet());
         return all.stream()

@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.BareEngine.ANALYST;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,26 +18,26 @@ import org.junit.jupiter.api.io.TempDir;
 class CamundaModelerTest {
 
     @Test
-    void aProcessWithItsTableAndFormRuns(@TempDir Path folder) throws IOException {
+    void processWithItsTableAndFormRuns(@TempDir Path directory) throws IOException {
         Map<String, byte[]> files = new HashMap<>();
         for (String name : List.of("refund.bpmn", "large.dmn", "refund.form")) {
             files.put(name, Files.readAllBytes(Path.of("src/test/resources/camunda-modeler", name)));
         }
-        try (Engine engine = new LicenceNode(folder).start()) {
-            Checks.Verdict verdict = engine.workbench().checks().of(ANALYST, ModelFiles.read(files));
-            assertThat(verdict.errors()).isEmpty();
-            assertThat(verdict.warnings())
+        try (Engine engine = new LicenceNodeFixture(directory).start()) {
+            ModelCheckService.Result result = engine.workbench().checks().check(ANALYST, ModelFiles.read(files));
+            assertThat(result.errors()).isEmpty();
+            assertThat(result.warnings())
                     .filteredOn(finding -> finding.code().equals("model.latest-decision"))
                     .extracting(Finding::element)
                     .containsExactly("Activity_decide");
             engine.models().deploy(ANALYST, "refund", files);
 
-            assertThat(stands(engine, 1000)).containsExactly("Activity_review");
-            assertThat(stands(engine, 999)).containsExactly("Activity_pay");
+            assertThat(startAndListTokens(engine, 1000)).containsExactly("Activity_review");
+            assertThat(startAndListTokens(engine, 999)).containsExactly("Activity_pay");
         }
     }
 
-    private static List<String> stands(Engine engine, int amount) {
+    private static List<String> startAndListTokens(Engine engine, int amount) {
         String number = engine.cases().start(FOUNDER, "refund", Map.of("amount", amount), "key-" + amount);
         return engine.cases().view(FOUNDER, number).tokens();
     }

@@ -2,14 +2,14 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.PaperOffice.LARGEST;
-import static org.chancery.engine.PaperOffice.pdf;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AMR_WANG;
-import static org.chancery.engine.casework.BareEngine.ANALYST;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.STRANGER;
-import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
+import static org.chancery.engine.DocumentFixture.MAX_DOCUMENT_BYTES;
+import static org.chancery.engine.DocumentFixture.pdf;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
+import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
+import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,150 +19,150 @@ import java.util.List;
 import java.util.Map;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.chancery.engine.Papers.Content;
-import org.chancery.engine.Papers.Document;
-import org.chancery.engine.Papers.State;
+import org.chancery.engine.DocumentService.Content;
+import org.chancery.engine.DocumentService.Document;
+import org.chancery.engine.DocumentService.State;
 import org.junit.jupiter.api.Test;
 
 /** Tests document validation, storage and access control. */
-abstract class DocumentChecks extends InOneCase {
+abstract class DocumentChecks extends AbstractCaseDocumentChecks {
 
-    DocumentChecks(PaperOffice office) {
-        super(office);
+    DocumentChecks(DocumentFixture fixture) {
+        super(fixture);
     }
 
     @Test
-    void aDocumentIsKeptOnceIsBoundToItsRecordAndOutlivesTheDatabase() throws Exception {
-        byte[] large = pdf("large", LARGEST);
-        String id = papers.attach(applicant, number, "C:\\scans\\lease.exe", large);
-        papers.attach(AMR_LI, number, "copy.PDF", large);
-        refused("paper.attached-already", () -> papers.attach(applicant, number, "again.pdf", large));
-        assertThat(rows("CH_CONTENT", "CASE_NUMBER_", number)).as("parts").isEqualTo(2);
+    void documentIsKeptOnceIsBoundToItsRecordAndOutlivesTheDatabase() throws Exception {
+        byte[] large = pdf("large", MAX_DOCUMENT_BYTES);
+        String id = documentService.attach(applicant, number, "C:\\scans\\lease.exe", large);
+        documentService.attach(AMR_LI, number, "copy.PDF", large);
+        assertRejected("paper.attached-already", () -> documentService.attach(applicant, number, "again.pdf", large));
+        assertThat(countRows("CH_CONTENT", "CASE_NUMBER_", number)).as("parts").isEqualTo(2);
 
-        office.restartWithoutDatabase();
+        fixture.restartWithoutDatabase();
 
-        Papers rebuilt = office.engine().workplace().papers();
+        DocumentService rebuilt = fixture.engine().backOffice().documents();
         Content content = rebuilt.content(AMR_LI, number, id);
         assertThat(content.bytes()).isEqualTo(large);
         assertThat(content.name()).isEqualTo("lease.exe.pdf");
-        Document document = rebuilt.folder(applicant, number).documents().getFirst();
+        Document document = rebuilt.documentSet(applicant, number).documents().getFirst();
         Mac mac = Mac.getInstance("HmacSHA256");
         mac.init(new SecretKeySpec(HexFormat.of().parseHex(document.salt()), "HmacSHA256"));
         String commitment = Base64.getUrlEncoder().withoutPadding().encodeToString(mac.doFinal(large));
         long leaf = node.ledger.find(RecordId.parse(id)).orElseThrow().index();
-        assertThat(office.engine().cases().receipt(applicant, number, leaf).text())
+        assertThat(fixture.engine().cases().receipt(applicant, number, leaf).text())
                 .isNotEmpty();
-        assertThat(told(leaf)).contains("\"attached\"", commitment).doesNotContain("lease");
+        assertThat(publicRecord(leaf)).contains("\"attached\"", commitment).doesNotContain("lease");
         assertThat(document.scanned()).isTrue();
     }
 
     @Test
-    void whatIsRefusedLeavesNoRecord() {
-        long before = leaves();
-        refused("paper.too-large", () -> papers.attach(applicant, number, "a.pdf", pdf("", LARGEST + 1)));
-        refused("paper.wrong-type", () -> papers.attach(applicant, number, "a.pdf", "<html>".getBytes()));
-        refused("paper.wrong-type", () -> papers.attach(applicant, number, "a.jpg", new byte[] {-1, -40, -1, 0}));
-        refused("paper.infected", () -> papers.attach(applicant, number, "a.pdf", pdf("worm", 50)));
-        refused("paper.not-scanned", () -> papers.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
-        refused("paper.staff-only", () -> papers.attach(AUDITOR, number, "a.pdf", PDF));
-        refused("not-found", () -> papers.attach(TAX_ZHAO, number, "a.pdf", PDF));
-        refused("not-found", () -> papers.folder(STRANGER, number));
-        assertThat(leaves()).isEqualTo(before);
+    void rejectedUploadLeavesNoRecord() {
+        long before = ledgerSize();
+        assertRejected("paper.too-large", () -> documentService.attach(applicant, number, "a.pdf", pdf("", MAX_DOCUMENT_BYTES + 1)));
+        assertRejected("paper.wrong-type", () -> documentService.attach(applicant, number, "a.pdf", "<html>".getBytes()));
+        assertRejected("paper.wrong-type", () -> documentService.attach(applicant, number, "a.jpg", new byte[] {-1, -40, -1, 0}));
+        assertRejected("paper.infected", () -> documentService.attach(applicant, number, "a.pdf", pdf("worm", 50)));
+        assertRejected("paper.not-scanned", () -> documentService.attach(applicant, number, "a.pdf", pdf("hangs", 50)));
+        assertRejected("paper.staff-only", () -> documentService.attach(AUDITOR, number, "a.pdf", PDF));
+        assertRejected("not-found", () -> documentService.attach(TAX_ZHAO, number, "a.pdf", PDF));
+        assertRejected("not-found", () -> documentService.documentSet(OTHER_APPLICANT, number));
+        assertThat(ledgerSize()).isEqualTo(before);
     }
 
     @Test
-    void ofTwoWhoRaceForTheLastPlaceOneGetsIt() throws Exception {
-        papers.attach(AMR_LI, number, "1.pdf", pdf("1", 50));
-        papers.attach(AMR_LI, number, "2.pdf", pdf("2", 50));
+    void onlyOneConcurrentUploadGetsTheLastSlot() throws Exception {
+        documentService.attach(AMR_LI, number, "1.pdf", pdf("1", 50));
+        documentService.attach(AMR_LI, number, "2.pdf", pdf("2", 50));
         assertThat(race(
-                        () -> papers.attach(AMR_LI, number, "3.pdf", PDF),
-                        () -> papers.attach(AMR_WANG, number, "3.pdf", PDF)))
+                        () -> documentService.attach(AMR_LI, number, "3.pdf", PDF),
+                        () -> documentService.attach(AMR_WANG, number, "3.pdf", PDF)))
                 .containsExactlyInAnyOrder("done", "paper.too-many-of-office");
     }
 
     @Test
-    void nobodyUsesUpThePlacesOfAnother() {
-        for (int place = 0; place < 3; place++) {
-            papers.withdrawDocument(applicant, number, papers.attach(applicant, number, "a.pdf", PDF));
+    void documentQuotasAreIndependent() {
+        for (int slot = 0; slot < 3; slot++) {
+            documentService.withdrawDocument(applicant, number, documentService.attach(applicant, number, "a.pdf", PDF));
         }
-        refused("paper.too-many", () -> papers.attach(applicant, number, "a.pdf", PDF));
-        for (int place = 0; place < 3; place++) {
-            papers.attach(AMR_LI, number, "a.pdf", pdf("visit " + place, 50));
+        assertRejected("paper.too-many", () -> documentService.attach(applicant, number, "a.pdf", PDF));
+        for (int slot = 0; slot < 3; slot++) {
+            documentService.attach(AMR_LI, number, "a.pdf", pdf("visit " + slot, 50));
         }
         grant();
-        papers.attach(TAX_ZHAO, number, "a.pdf", PDF);
+        documentService.attach(TAX_ZHAO, number, "a.pdf", PDF);
     }
 
     @Test
-    void anApplicantHasSoManyBytesAYearForAllTheirCases() {
-        papers.withdrawDocument(applicant, number, papers.attach(applicant, number, "1.pdf", pdf("1", LARGEST)));
-        file();
+    void yearlyUploadQuotaCoversAllCasesOfAnApplicant() {
+        documentService.withdrawDocument(applicant, number, documentService.attach(applicant, number, "1.pdf", pdf("1", MAX_DOCUMENT_BYTES)));
+        submit();
         String second = number;
-        file();
-        long before = leaves();
+        submit();
+        long before = ledgerSize();
 
         assertThat(race(
-                        () -> papers.attach(applicant, second, "2.pdf", pdf("2", LARGEST)),
-                        () -> papers.attach(applicant, number, "3.pdf", pdf("3", LARGEST))))
+                        () -> documentService.attach(applicant, second, "2.pdf", pdf("2", MAX_DOCUMENT_BYTES)),
+                        () -> documentService.attach(applicant, number, "3.pdf", pdf("3", MAX_DOCUMENT_BYTES))))
                 .containsExactlyInAnyOrder("done", "paper.no-room");
 
-        assertThat(leaves()).as("two parts and one act").isEqualTo(before + 3);
-        papers.attach(AMR_LI, number, "visit.pdf", pdf("visit", 500));
-        papers.attach(applicant, number, "rest.pdf", pdf("rest", 100));
-        Runnable oneMore = () -> papers.attach(applicant, number, "a.pdf", new byte[1]);
-        office.after(Duration.ofDays(364), () -> refused("paper.no-room", oneMore));
-        office.after(Duration.ofDays(366), () -> refused("paper.wrong-type", oneMore));
+        assertThat(ledgerSize()).as("two parts and one act").isEqualTo(before + 3);
+        documentService.attach(AMR_LI, number, "visit.pdf", pdf("visit", 500));
+        documentService.attach(applicant, number, "rest.pdf", pdf("rest", 100));
+        Runnable oneMore = () -> documentService.attach(applicant, number, "a.pdf", new byte[1]);
+        fixture.runWithClockOffset(Duration.ofDays(364), () -> assertRejected("paper.no-room", oneMore));
+        fixture.runWithClockOffset(Duration.ofDays(366), () -> assertRejected("paper.wrong-type", oneMore));
     }
 
     @Test
-    void aDocumentIsOpenedByWhoeverMaySeeAsMuchOfTheCase() {
-        String handedIn = papers.attach(applicant, number, "lease.pdf", PDF);
-        String found = papers.attach(AMR_LI, number, "visit.pdf", pdf("visit", 50));
-        assertThat(opens(applicant)).containsExactlyInAnyOrder(handedIn, found);
-        assertThat(opens(AMR_WANG)).containsExactlyInAnyOrder(handedIn, found);
-        assertThat(opens(AUDITOR)).isEmpty();
-        refused("not-found", () -> papers.content(STRANGER, number, handedIn));
+    void documentAccessFollowsCaseVisibility() {
+        String submitted = documentService.attach(applicant, number, "lease.pdf", PDF);
+        String found = documentService.attach(AMR_LI, number, "visit.pdf", pdf("visit", 50));
+        assertThat(readableDocuments(applicant)).containsExactlyInAnyOrder(submitted, found);
+        assertThat(readableDocuments(AMR_WANG)).containsExactlyInAnyOrder(submitted, found);
+        assertThat(readableDocuments(AUDITOR)).isEmpty();
+        assertRejected("not-found", () -> documentService.content(OTHER_APPLICANT, number, submitted));
 
         grant();
-        assertThat(opens(AMR_WANG)).as("its task is done").containsExactly(found);
-        assertThat(opens(TAX_ZHAO)).as("its form does not show the application").isEmpty();
+        assertThat(readableDocuments(AMR_WANG)).as("its task is done").containsExactly(found);
+        assertThat(readableDocuments(TAX_ZHAO)).as("its form does not show the application").isEmpty();
 
-        refused("paper.own-only", () -> papers.withdrawDocument(AMR_WANG, number, found));
-        papers.withdrawDocument(AMR_LI, number, found);
-        assertThat(opens(applicant)).containsExactly(handedIn);
-        assertThat(engine.cases().trail(applicant, number))
-                .extracting(Cases.Step::transition)
+        assertRejected("paper.own-only", () -> documentService.withdrawDocument(AMR_WANG, number, found));
+        documentService.withdrawDocument(AMR_LI, number, found);
+        assertThat(readableDocuments(applicant)).containsExactly(submitted);
+        assertThat(engine.cases().auditTrail(applicant, number))
+                .extracting(CaseService.Step::transition)
                 .containsSubsequence("attached", "attached", "attachment-withdrawn");
 
         engine.tasks().complete(TAX_ZHAO, task(TAX_ZHAO), Map.of("quota", 1));
-        refused("paper.case-ended", () -> papers.attach(applicant, number, "late.pdf", pdf("late", 50)));
-        refused("paper.case-ended", () -> papers.withdrawDocument(applicant, number, handedIn));
+        assertRejected("paper.case-ended", () -> documentService.attach(applicant, number, "late.pdf", pdf("late", 50)));
+        assertRejected("paper.case-ended", () -> documentService.withdrawDocument(applicant, number, submitted));
     }
 
     @Test
-    void theModelSaysWhichTasksOpenTheApplicantsDocuments() {
-        assertThatThrownBy(() -> deploy(saying(PaperOffice.SERVICE, "tax", "yes")))
+    void modelSaysWhichTasksOpenTheApplicantsDocuments() {
+        assertThatThrownBy(() -> deploy(withOpensDocuments(DocumentFixture.SERVICE, "tax", "yes")))
                 .isInstanceOf(EngineException.ModelRefused.class)
                 .hasMessageContaining("model.opens-documents");
-        deploy(saying(saying(PaperOffice.SERVICE, "register", "false"), "tax", "true"));
+        deploy(withOpensDocuments(withOpensDocuments(DocumentFixture.SERVICE, "register", "false"), "tax", "true"));
         try {
-            file();
+            submit();
         } finally {
-            deploy(PaperOffice.SERVICE);
+            deploy(DocumentFixture.SERVICE);
         }
-        String handedIn = papers.attach(applicant, number, "lease.pdf", PDF);
+        String submitted = documentService.attach(applicant, number, "lease.pdf", PDF);
 
-        assertThat(opens(AMR_LI)).isEmpty();
+        assertThat(readableDocuments(AMR_LI)).isEmpty();
         grant();
-        assertThat(opens(TAX_ZHAO)).containsExactly(handedIn);
+        assertThat(readableDocuments(TAX_ZHAO)).containsExactly(submitted);
         engine.tasks().complete(TAX_ZHAO, task(TAX_ZHAO), Map.of("quota", 1));
-        assertThat(opens(TAX_ZHAO)).isEmpty();
+        assertThat(readableDocuments(TAX_ZHAO)).isEmpty();
     }
 
-    private static ServiceBundle saying(ServiceBundle service, String task, String value) {
+    private static ServiceBundle withOpensDocuments(ServiceBundle service, String task, String value) {
         String property = "<extensionElements><camunda:properties><camunda:property name='opensDocuments' value='"
                 + value + "'/></camunda:properties></extensionElements>";
-        return PaperOffice.changed(
+        return DocumentFixture.withEditedFile(
                 service,
                 "licence.bpmn",
                 model ->
@@ -174,18 +174,18 @@ abstract class DocumentChecks extends InOneCase {
     }
 
     /** Returns the documents listed as visible, and asserts that only these can be downloaded. */
-    private List<String> opens(Actor reader) {
-        List<String> shown = new ArrayList<>();
-        for (Document document : papers.folder(reader, number).documents()) {
+    private List<String> readableDocuments(Actor reader) {
+        List<String> visible = new ArrayList<>();
+        for (Document document : documentService.documentSet(reader, number).documents()) {
             if (document.state() == State.SHOWN) {
-                assertThat(papers.content(reader, number, document.id()).bytes())
+                assertThat(documentService.content(reader, number, document.id()).bytes())
                         .hasSize(document.size());
-                shown.add(document.id());
+                visible.add(document.id());
             } else {
                 assertThat(document.name() + document.salt()).isEmpty();
-                refused("paper.not-shown", () -> papers.content(reader, number, document.id()));
+                assertRejected("paper.not-shown", () -> documentService.content(reader, number, document.id()));
             }
         }
-        return shown;
+        return visible;
     }
 }

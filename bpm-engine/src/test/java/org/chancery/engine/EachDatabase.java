@@ -4,7 +4,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.testkit.RequiredToolsCondition;
 import org.chancery.testkit.Tool;
 import org.junit.jupiter.api.Tag;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Marks tests whose result may depend on the database product. They run on H2 in their own tier, and again on PostgreSQL
- * in the {@code postgres} suite.
+ * Marks tests whose result may depend on the database product. They run on H2 in their own tier, and again on
+ * PostgreSQL in the {@code postgres} suite.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -34,7 +34,7 @@ public @interface EachDatabase {
 
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-            return TrialDatabase.POSTGRES
+            return DatabaseFixture.POSTGRES
                     ? RequiredToolsCondition.evaluate(context, Tool.POSTGRESQL)
                     : ConditionEvaluationResult.enabled("H2 is embedded");
         }

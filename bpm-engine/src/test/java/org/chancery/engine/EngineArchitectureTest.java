@@ -26,7 +26,7 @@ class EngineArchitectureTest {
     private static final DescribedPredicate<JavaClass> ASSEMBLY = simpleName("EngineNode")
             .or(simpleName("ShardedEngine"))
             .or(simpleName("LogOnlyNode"))
-            .or(simpleName("EngineRest"))
+            .or(simpleName("EngineRestEndpoint"))
             .or(new DescribedPredicate<>("nested in EngineNode") {
                 @Override
                 public boolean test(JavaClass type) {
@@ -35,14 +35,14 @@ class EngineArchitectureTest {
             });
 
     @ArchTest
-    static final ArchRule theFaceShowsNothingOfWhatIsBehindIt = noClasses()
+    static final ArchRule apiDoesNotDependOnInternals = noClasses()
             .that(resideInAPackage("org.chancery.engine").and(DescribedPredicate.not(ASSEMBLY)))
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.operaton..", "jakarta..", "com.zaxxer..", "org.chancery.engine.*..");
 
     @ArchTest
-    static final ArchRule ofTheLedgerOnlyItsFaceIsUsed =
+    static final ArchRule onlyLedgerApiIsUsed =
             noClasses().should().dependOnClassesThat().resideInAnyPackage("org.chancery.ledger.*..");
 
     @ArchTest
@@ -59,7 +59,7 @@ class EngineArchitectureTest {
                     "com.vaadin..");
 
     @ArchTest
-    static final ArchRule httpHasOneHome = classes()
+    static final ArchRule httpStaysInRestPackage = classes()
             .that()
             .resideInAPackage("org.chancery.engine..")
             .and(DescribedPredicate.not(ASSEMBLY))
@@ -71,21 +71,21 @@ class EngineArchitectureTest {
                     "jakarta.servlet..", "jakarta.ws.rs..", "org.glassfish..", "org.operaton.bpm.engine.rest..");
 
     @ArchTest
-    static final ArchRule theGateKnowsNothingOfWhatStandsAboveTheEngine = noClasses()
+    static final ArchRule gateDoesNotDependOnHigherLayers = noClasses()
             .that()
             .resideInAnyPackage(
-                    "org.chancery.engine.gate..", "org.chancery.engine.image..", "org.chancery.engine.replay..")
+                    "org.chancery.engine.gate..", "org.chancery.engine.rowimage..", "org.chancery.engine.recovery..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "org.chancery.engine.casework..",
+                    "org.chancery.engine.cases..",
                     "org.chancery.engine.task..",
                     "org.chancery.engine.model..",
                     "org.chancery.engine.form..",
                     "org.chancery.engine.rest..");
 
     @ArchTest
-    static final ArchRule formsKnowOnlyTheFace = noClasses()
+    static final ArchRule formsDependOnlyOnApi = noClasses()
             .that()
             .resideInAPackage("org.chancery.engine.form..")
             .should()
@@ -131,6 +131,6 @@ class EngineArchitectureTest {
             .callConstructor(Date.class);
 
     @ArchTest
-    static final ArchRule namesAreTheFieldsTerms =
+    static final ArchRule noGenericClassSuffixes =
             noClasses().should().haveNameMatching(".*(Util|Utils|Helper|Manager|Impl|Common)(\\$.*)?");
 }

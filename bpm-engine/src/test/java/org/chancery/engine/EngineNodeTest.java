@@ -2,13 +2,13 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.LicenceNode.agrees;
-import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.LicenceNode.await;
-import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AMR_WANG;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
+import static org.chancery.engine.LicenceNodeFixture.submit;
+import static org.chancery.engine.LicenceNodeFixture.await;
+import static org.chancery.engine.LicenceNodeFixture.task;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +22,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.trial.InMemoryLedger;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.PersonKeys;
+import org.chancery.ledger.SubjectKeyStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,117 +40,117 @@ import org.operaton.bpm.engine.ProcessEngines;
 class EngineNodeTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private LicenceNode node;
+    private LicenceNodeFixture node;
     private boolean noKeys;
 
     @BeforeEach
-    void overALedgerInMemory() {
-        node = new LicenceNode(folder, TrialDatabase.emptyIn(folder));
+    void setUp() {
+        node = new LicenceNodeFixture(directory, DatabaseFixture.emptyIn(directory));
     }
 
     @Test
-    void aRestartGoesOnWhereItWas() {
+    void stateSurvivesARestart() {
         String number;
         try (Engine engine = node.start()) {
-            number = apply(engine, "a");
-            assertThat(engine.availability()).isEqualTo(Availability.OPEN);
-            agrees(engine);
+            number = submit(engine, "a");
+            assertThat(engine.availability()).isEqualTo(EngineAvailability.OPEN);
+            assertMatchesLedger(engine);
         }
         try (Engine engine = node.start()) {
             engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
-            assertThat(engine.cases().trail(FOUNDER, number))
-                    .extracting(Cases.Step::transition)
+            assertThat(engine.cases().auditTrail(FOUNDER, number))
+                    .extracting(CaseService.Step::transition)
                     .contains("started", "completed", "passed", "variable", "entered", "deadlines", "status");
-            assertThat(engine.cases().trail(FOUNDER, number))
+            assertThat(engine.cases().auditTrail(FOUNDER, number))
                     .filteredOn(step -> step.transition().equals("entered"))
                     .singleElement()
                     .satisfies(step -> assertThat(step.details()).containsEntry("set", List.of("citizen", "holders")));
-            assertThat(engine.cases().trail(FOUNDER, number))
-                    .extracting(Cases.Step::actor)
+            assertThat(engine.cases().auditTrail(FOUNDER, number))
+                    .extracting(CaseService.Step::actor)
                     .contains(FOUNDER.personId(), AMR_LI.personId());
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
     @Test
     void withoutAQuorumReadsWorkAndWritesFailSayingSoThenWorkAgain() throws Exception {
         try (Engine engine = node.start()) {
-            String number = apply(engine, "a");
+            String number = submit(engine, "a");
             String task = task(engine, number);
             long head = node.ledger.head().size();
             node.ledger.quorum(false);
             assertThatThrownBy(() -> engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant")))
                     .isInstanceOf(EngineException.NoQuorum.class);
-            assertThat(engine.availability()).isEqualTo(Availability.NO_QUORUM);
+            assertThat(engine.availability()).isEqualTo(EngineAvailability.NO_QUORUM);
             assertThat(engine.tasks().open(AMR_LI, task).task().caseNumber()).isEqualTo(number);
             assertThat(node.ledger.head().size()).isEqualTo(head);
             node.ledger.quorum(true);
-            await(engine, Availability.OPEN);
+            await(engine, EngineAvailability.OPEN);
             engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant"));
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
     /** Nodes that start together are under load and may hold a second election. */
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void theFirstRecordIsWrittenOnceWhateverBecomesOfTheFirstAttempt(InMemoryLedger.Fault fault) {
+    void firstRecordIsWrittenOnceWhateverBecomesOfTheFirstAttempt(InMemoryLedger.Fault fault) {
         node.ledger.fail(fault, 1);
 
         try (Engine engine = node.start()) {
-            apply(engine, "a");
-            agrees(engine);
+            submit(engine, "a");
+            assertMatchesLedger(engine);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"createAll", "erased"})
-    void anApplicationWithoutAQuorumIsRefusedAsSuchWhicheverStoreNoticesFirst(String unanswered) throws Exception {
-        PersonKeys silent = (PersonKeys) Proxy.newProxyInstance(
-                PersonKeys.class.getClassLoader(), new Class<?>[] {PersonKeys.class}, (proxy, method, args) -> {
-                    if (method.getName().equals(unanswered) && noKeys) {
+    @ValueSource(strings = {"createAll", "isErased"})
+    void applicationWithoutAQuorumIsRejectedAsSuchWhicheverStoreNoticesFirst(String failingMethod) throws Exception {
+        SubjectKeyStore failingKeys = (SubjectKeyStore) Proxy.newProxyInstance(
+                SubjectKeyStore.class.getClassLoader(), new Class<?>[] {SubjectKeyStore.class}, (proxy, method, args) -> {
+                    if (method.getName().equals(failingMethod) && noKeys) {
                         throw new LedgerException.NoQuorum("switched off");
                     }
                     return method.invoke(node.keys, args);
                 });
-        try (Engine engine = node.start(silent, LicenceParts.bundle())) {
-            apply(engine, "a");
+        try (Engine engine = node.start(failingKeys, LicenceBundles.bundle())) {
+            submit(engine, "a");
             noKeys = true;
-            assertThatThrownBy(() -> apply(engine, "b")).isInstanceOf(EngineException.NoQuorum.class);
+            assertThatThrownBy(() -> submit(engine, "b")).isInstanceOf(EngineException.NoQuorum.class);
             noKeys = false;
             node.ledger.quorum(false);
             for (int i = 0; i < 3; i++) {
-                assertThatThrownBy(() -> apply(engine, "b")).isInstanceOf(EngineException.NoQuorum.class);
+                assertThatThrownBy(() -> submit(engine, "b")).isInstanceOf(EngineException.NoQuorum.class);
             }
             node.ledger.quorum(true);
-            await(engine, Availability.OPEN);
-            apply(engine, "b");
-            agrees(engine);
+            await(engine, EngineAvailability.OPEN);
+            submit(engine, "b");
+            assertMatchesLedger(engine);
         }
     }
 
     @Test
-    void keysOfPersonsWithoutAMajorityAreNotShownAsRecording() throws Exception {
+    void missingSubjectKeyQuorumIsNotShownAsAvailable() throws Exception {
         try (Engine engine = node.start()) {
-            assertThat(engine.availability()).isEqualTo(Availability.OPEN);
-            node.ledger.personKeys(false);
-            await(engine, Availability.NO_PERSON_KEYS);
-            apply(engine, "a"); // the commit gate itself stays open
+            assertThat(engine.availability()).isEqualTo(EngineAvailability.OPEN);
+            node.ledger.subjectKeys(false);
+            await(engine, EngineAvailability.NO_PERSON_KEYS);
+            submit(engine, "a"); // the commit gate itself stays open
             node.ledger.quorum(false);
-            await(engine, Availability.NO_QUORUM);
+            await(engine, EngineAvailability.NO_QUORUM);
             node.ledger.quorum(true);
-            node.ledger.personKeys(true);
-            await(engine, Availability.OPEN);
+            node.ledger.subjectKeys(true);
+            await(engine, EngineAvailability.OPEN);
         }
     }
 
     @Test
-    void twoClerksCompletingAtOnceOneWinsAndTheOtherIsToldWho() throws Exception {
+    void oneConcurrentCompletionWinsAndTheOtherLearnsWho() throws Exception {
         try (Engine engine = node.start()) {
             for (int round = 0; round < 5; round++) {
-                String task = task(engine, apply(engine, "race " + round));
+                String task = task(engine, submit(engine, "race " + round));
                 CyclicBarrier both = new CyclicBarrier(2);
                 List<String> outcomes = new ArrayList<>();
                 try (var threads = Executors.newFixedThreadPool(2)) {
@@ -165,20 +165,20 @@ class EngineNodeTest {
                         .containsAnyOf("p-li lost to p-wang", "p-wang lost to p-li")
                         .hasSize(2);
             }
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
     @Test
-    void whoLooksAtATaskWhileItIsCompletedSeesItOrIsToldWhoDidIt() throws Exception {
+    void readDuringCompletionReturnsTheTaskOrWhoCompletedIt() throws Exception {
         try (Engine engine = node.start();
                 var threads = Executors.newCachedThreadPool()) {
             for (int round = 0; round < 20; round++) {
-                String task = task(engine, apply(engine, "look " + round));
+                String task = task(engine, submit(engine, "look " + round));
                 var done = threads.submit(() -> engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant")));
-                Callable<Object> looking = () -> lookUntil(done, engine, task);
-                for (var told : threads.invokeAll(Collections.nCopies(4, looking))) {
-                    assertThat(told.get()).isEqualTo(AMR_LI.personId());
+                Callable<Object> polling = () -> pollTaskUntil(done, engine, task);
+                for (var result : threads.invokeAll(Collections.nCopies(4, polling))) {
+                    assertThat(result.get()).isEqualTo(AMR_LI.personId());
                 }
                 done.get();
             }
@@ -186,7 +186,7 @@ class EngineNodeTest {
     }
 
     /** @return the user reported to have completed the task, or the task if it is still open */
-    private static Object lookUntil(Future<?> done, Engine engine, String task) {
+    private static Object pollTaskUntil(Future<?> done, Engine engine, String task) {
         try {
             while (!done.isDone()) {
                 engine.tasks().open(AMR_WANG, task);
@@ -209,7 +209,7 @@ class EngineNodeTest {
 
     /** An engine that was built but cannot be used would otherwise leak its threads. */
     @Test
-    void aStartThatIsRefusedLeavesNoEngineBehind() {
+    void startThatIsRejectedLeavesNoEngineBehind() {
         Set<String> before = Set.copyOf(ProcessEngines.getProcessEngines().keySet());
         ServiceBundle hostile =
                 new ServiceBundle("hostile", Map.of("evil.groovy", "1".getBytes(StandardCharsets.UTF_8)), Map.of());

@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.BareEngine.OFFICER;
-import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.chancery.engine.Erasures.Erasure;
-import org.chancery.engine.Erasures.Ground;
-import org.chancery.engine.Erasures.State;
-import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.PersonKeys;
+import org.chancery.ledger.SubjectKeyStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,15 +31,15 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasureCrashTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private LicenceNode node;
+    private LicenceNodeFixture node;
     private String number;
     private String person;
     private String id;
 
     /** A key store that runs callbacks before and after erasing keys. */
-    private record Around(PersonKeys keys, Runnable before, Runnable after) implements PersonKeys {
+    private record HookedKeyStore(SubjectKeyStore keys, Runnable before, Runnable after) implements SubjectKeyStore {
 
         @Override
         public Map<String, byte[]> createAll(Collection<String> personIds) {
@@ -52,51 +52,51 @@ class ErasureCrashTest {
         }
 
         @Override
-        public boolean erased(String personId) {
-            return keys.erased(personId);
+        public boolean isErased(String personId) {
+            return keys.isErased(personId);
         }
 
         @Override
-        public Purge eraseAll(Collection<String> personIds) {
+        public PurgeResult eraseAll(Collection<String> personIds) {
             before.run();
-            Purge purge = keys.eraseAll(personIds);
+            PurgeResult purge = keys.eraseAll(personIds);
             after.run();
             return purge;
         }
     }
 
     @BeforeEach
-    void aRequestWaits() {
-        node = new LicenceNode(folder);
-        try (Engine engine = node.start(node.keys, LicenceParts.withPersons())) {
-            number = LicenceNode.apply(engine, "a");
-            person = engine.erasures().persons(OFFICER, number).stream()
+    void createPendingRequest() {
+        node = new LicenceNodeFixture(directory);
+        try (Engine engine = node.start(node.keys, LicenceBundles.withPersons())) {
+            number = LicenceNodeFixture.submit(engine, "a");
+            person = engine.erasures().dataSubjects(OFFICER, number).stream()
                     .filter(one ->
                             one.fields().stream().anyMatch(field -> field.name().equals("citizen")))
                     .findFirst()
                     .orElseThrow()
                     .id();
-            id = engine.erasures().request(OFFICER, number, person, Ground.COURT_ORDER, true);
+            id = engine.erasures().request(OFFICER, number, person, LegalBasis.COURT_ORDER, true);
         }
     }
 
-    private void confirm(PersonKeys keys, Consumer<Engine> act) throws Exception {
-        try (Engine engine = node.start(keys, LicenceParts.withPersons())) {
-            act.accept(engine);
+    private void runAndLoseDatabase(SubjectKeyStore keys, Consumer<Engine> action) throws Exception {
+        try (Engine engine = node.start(keys, LicenceBundles.withPersons())) {
+            action.accept(engine);
         }
         node.loseDatabase();
     }
 
-    private void endsErased() {
-        try (Engine engine = node.start(node.keys, LicenceParts.withPersons())) {
-            long end = System.nanoTime() + LicenceNode.PATIENCE.toNanos();
+    private void assertErasedAfterRestart() {
+        try (Engine engine = node.start(node.keys, LicenceBundles.withPersons())) {
+            long end = System.nanoTime() + LicenceNodeFixture.TIMEOUT.toNanos();
             while (erasure(engine).state() != State.ERASED) {
                 assertThat(System.nanoTime()).as("time until it is carried out").isLessThan(end);
                 LockSupport.parkNanos(20_000_000);
             }
             assertThat(node.keys.find(person)).isEmpty();
-            assertThat(erased()).as("records that say so").isEqualTo(1);
-            LicenceNode.agrees(engine);
+            assertThat(countErasureRecords()).as("records that say so").isEqualTo(1);
+            LicenceNodeFixture.assertMatchesLedger(engine);
             assertThat(engine.erasures().certificate(OFFICER, id).text()).contains(id);
         }
     }
@@ -108,7 +108,7 @@ class ErasureCrashTest {
                 .orElseThrow();
     }
 
-    private long erased() {
+    private long countErasureRecords() {
         return node.ledger.leaves(0, node.ledger.head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .filter(record -> record.contains("\"type\":\"erased\""))
@@ -116,54 +116,54 @@ class ErasureCrashTest {
     }
 
     @Test
-    void beforeTheDecisionStandsNothingIsErasedAndItStillWaits() throws Exception {
-        confirm(node.keys, engine -> {
+    void crashBeforeTheDecisionErasesNothing() throws Exception {
+        runAndLoseDatabase(node.keys, engine -> {
             node.ledger.fail(InMemoryLedger.Fault.NO_QUORUM, 1);
             assertThatThrownBy(() -> engine.erasures().confirm(SECOND_OFFICER, id))
                     .isInstanceOf(EngineException.NoQuorum.class);
         });
-        try (Engine engine = node.start(node.keys, LicenceParts.withPersons())) {
+        try (Engine engine = node.start(node.keys, LicenceBundles.withPersons())) {
             assertThat(erasure(engine).state()).isEqualTo(State.REQUESTED);
             assertThat(node.keys.find(person)).isPresent();
-            LicenceNode.agrees(engine);
+            LicenceNodeFixture.assertMatchesLedger(engine);
         }
     }
 
     @Test
-    void betweenTheDecisionAndTheKeysItIsCarriedOutAfterTheRestart() throws Exception {
+    void crashAfterTheDecisionErasesAfterRestart() throws Exception {
         Runnable end = () -> {
             throw new LedgerException.NoQuorum("the node ends here");
         };
-        confirm(
-                new Around(node.keys, end, () -> {}),
+        runAndLoseDatabase(
+                new HookedKeyStore(node.keys, end, () -> {}),
                 engine -> assertThat(
                                 engine.erasures().confirm(SECOND_OFFICER, id).state())
                         .isEqualTo(State.CONFIRMED));
         assertThat(node.keys.find(person)).isPresent();
-        endsErased();
+        assertErasedAfterRestart();
     }
 
     @Test
-    void betweenTheKeysAndTheRecordItIsToldAfterTheRestart() throws Exception {
-        confirm(
-                new Around(node.keys, () -> {}, () -> node.ledger.quorum(false)),
+    void crashAfterKeyDestructionIsRecordedAfterRestart() throws Exception {
+        runAndLoseDatabase(
+                new HookedKeyStore(node.keys, () -> {}, () -> node.ledger.quorum(false)),
                 engine -> assertThat(
                                 engine.erasures().confirm(SECOND_OFFICER, id).state())
                         .isEqualTo(State.CONFIRMED));
         assertThat(node.keys.find(person)).isEmpty();
-        assertThat(erased()).isZero();
+        assertThat(countErasureRecords()).isZero();
         node.ledger.quorum(true);
-        endsErased();
+        assertErasedAfterRestart();
     }
 
     @Test
-    void whenTheAnswerToTheRecordIsLostItIsToldOnce() throws Exception {
-        confirm(
-                new Around(node.keys, () -> {}, () -> node.ledger.fail(InMemoryLedger.Fault.LOST_ANSWER, 1)),
+    void lostAcknowledgementRecordsTheErasureOnce() throws Exception {
+        runAndLoseDatabase(
+                new HookedKeyStore(node.keys, () -> {}, () -> node.ledger.fail(InMemoryLedger.Fault.LOST_ANSWER, 1)),
                 engine -> assertThat(
                                 engine.erasures().confirm(SECOND_OFFICER, id).state())
                         .isIn(State.CONFIRMED, State.ERASED));
-        assertThat(erased()).isEqualTo(1);
-        endsErased();
+        assertThat(countErasureRecords()).isEqualTo(1);
+        assertErasedAfterRestart();
     }
 }

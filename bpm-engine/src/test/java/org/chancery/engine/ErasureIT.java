@@ -1,11 +1,11 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
-import static org.chancery.engine.casework.BareEngine.OFFICER;
-import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,18 +32,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.chancery.engine.Cases.Field;
-import org.chancery.engine.Erasures.Ground;
-import org.chancery.engine.Erasures.State;
-import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.h2.H2Folder;
-import org.chancery.engine.trial.Insistence;
-import org.chancery.ledger.Backup;
+import org.chancery.engine.CaseService.Field;
+import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.h2.H2Directory;
+import org.chancery.engine.fixtures.RetryingClient;
+import org.chancery.ledger.LedgerBackup;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.KeepInFastTier;
 import org.junit.jupiter.api.Test;
@@ -57,47 +57,47 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasureIT {
 
     private static final String LOG = "chancery.test/erasure";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Insistence PATIENT = new Insistence(PATIENCE);
-
-    @TempDir
-    private Path folder;
+    private static final RetryingClient RETRY = new RetryingClient(TIMEOUT);
 
     @TempDir
-    private Path kept;
+    private Path directory;
+
+    @TempDir
+    private Path backups;
 
     private Path database() {
-        return folder.resolve("engine/h2");
+        return directory.resolve("engine/h2");
     }
 
-    private Engine start(Quorum quorum) {
+    private Engine start(LedgerNode ledgerNode) {
         return EngineNode.start(
                 new EngineConfig(
                         "engine-1",
                         new EngineConfig.Database.H2(database()),
                         Clock.systemUTC(),
-                        List.of(LicenceParts.withPersons()),
-                        LicenceParts.checks(),
+                        List.of(LicenceBundles.withPersons()),
+                        LicenceBundles.checks(),
                         true),
-                quorum.ledger(),
-                quorum.personKeys());
+                ledgerNode.ledger(),
+                ledgerNode.subjectKeys());
     }
 
-    private static String file(Engine engine) {
-        Map<String, Object> form = new HashMap<>(LicenceParts.application());
+    private static String submit(Engine engine) {
+        Map<String, Object> form = new HashMap<>(LicenceBundles.application());
         form.put("holders", List.of(Map.of("name", "李云杉"), Map.of("name", "王胡杨"), Map.of("name", "陈思远")));
         form.put("plans", "奶制品");
-        String number = PATIENT.on(() -> engine.cases().start(FOUNDER, "licence", form, "a"));
+        String number = RETRY.call(() -> engine.cases().start(FOUNDER, "licence", form, "a"));
         String task = engine.tasks().inbox(AMR_LI).getFirst().id();
-        PATIENT.complete(engine.tasks(), AMR_LI, task, Map.of("verdict", "grant", "reason", "符合"));
+        RETRY.complete(engine.tasks(), AMR_LI, task, Map.of("verdict", "grant", "reason", "符合"));
         return number;
     }
 
     /** Reads from the stopped node's database which subject's key encrypts each field. */
-    private Map<String, String> persons(String number) throws Exception {
+    private Map<String, String> subjectsByField(String number) throws Exception {
         Map<String, String> persons = new HashMap<>();
-        try (Connection connection = DriverManager.getConnection(new H2Folder(database()).url(), "sa", "");
+        try (Connection connection = DriverManager.getConnection(new H2Directory(database()).url(), "sa", "");
                 PreparedStatement query =
                         connection.prepareStatement("select FIELD_, PERSON_ID_ from CH_FIELD where CASE_NUMBER_ = ?")) {
             query.setString(1, number);
@@ -115,7 +115,7 @@ class ErasureIT {
                 .collect(Collectors.toMap(Field::name, Field::state));
     }
 
-    private static void showsThatTwoWereErased(Quorum quorum, Engine engine, String number) throws Exception {
+    private static void assertTwoSubjectsErased(LedgerNode ledgerNode, Engine engine, String number) throws Exception {
         assertThat(states(engine, number))
                 .containsEntry("citizen", Field.State.ERASED)
                 .containsEntry("holders[0]", Field.State.SHOWN)
@@ -127,18 +127,18 @@ class ErasureIT {
         assertThat(report.differences()).isEmpty();
         assertThat(report.erasedFields()).isEqualTo(2);
 
-        ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(quorum.verifierKey())));
+        ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
         for (long leaf : leaves(engine, number)) {
             String receipt = receipt(engine, number, leaf);
             assertThat(verifier.verify(receipt.getBytes(StandardCharsets.UTF_8)))
-                    .isInstanceOf(Verdict.Valid.class);
+                    .isInstanceOf(ReceiptVerdict.Valid.class);
             assertThat(receipt).doesNotContain("王胡杨", "650102199003074516");
         }
     }
 
     private static List<Long> leaves(Engine engine, String number) {
-        List<Long> leaves = engine.cases().trail(FOUNDER, number).stream()
-                .map(Cases.Step::leaf)
+        List<Long> leaves = engine.cases().auditTrail(FOUNDER, number).stream()
+                .map(CaseService.Step::leaf)
                 .distinct()
                 .toList();
         assertThat(leaves).hasSizeGreaterThan(1);
@@ -147,11 +147,11 @@ class ErasureIT {
 
     /** Retries, because a receipt is available only once a signed checkpoint covers the leaf. */
     private static String receipt(Engine engine, String number, long leaf) throws InterruptedException {
-        return patiently(() -> engine.cases().receipt(FOUNDER, number, leaf).text());
+        return retry(() -> engine.cases().receipt(FOUNDER, number, leaf).text());
     }
 
-    private static String patiently(Supplier<String> receipt) throws InterruptedException {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    private static String retry(Supplier<String> receipt) throws InterruptedException {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return receipt.get();
@@ -165,9 +165,9 @@ class ErasureIT {
     }
 
     /** Returns the subject ids for these fields, as a data officer sees them. */
-    private static List<String> ids(Engine engine, String number, List<String> fields) {
+    private static List<String> subjectIds(Engine engine, String number, List<String> fields) {
         return fields.stream()
-                .map(field -> engine.erasures().persons(OFFICER, number).stream()
+                .map(field -> engine.erasures().dataSubjects(OFFICER, number).stream()
                         .filter(person -> person.fields().stream()
                                 .anyMatch(one -> one.name().equals(field)))
                         .findFirst()
@@ -177,20 +177,20 @@ class ErasureIT {
     }
 
     /** Requests and confirms an erasure. A step whose response was lost is not executed twice. */
-    private static String decide(Engine engine, String number, String person) {
-        once(() -> engine.erasures().request(OFFICER, number, person, Ground.PERSON_REQUEST, true));
+    private static String requestAndConfirm(Engine engine, String number, String person) {
+        runOnce(() -> engine.erasures().request(OFFICER, number, person, LegalBasis.PERSON_REQUEST, true));
         String id = engine.erasures().list(OFFICER).stream()
                 .filter(one -> one.person().equals(person))
                 .findFirst()
                 .orElseThrow()
                 .id();
-        once(() -> engine.erasures().confirm(SECOND_OFFICER, id));
+        runOnce(() -> engine.erasures().confirm(SECOND_OFFICER, id));
         return id;
     }
 
-    private static void once(Runnable act) {
+    private static void runOnce(Runnable action) {
         try {
-            PATIENT.act(act);
+            RETRY.run(action);
         } catch (EngineException.AlreadyDone taken) {
             // already done by an attempt whose response was lost
         }
@@ -198,8 +198,8 @@ class ErasureIT {
 
     /** Has two officers erase each subject, and waits until every voter has purged its copy of the keys. */
     private static void erase(Engine engine, String number, List<String> persons) throws InterruptedException {
-        persons.forEach(person -> decide(engine, number, person));
-        long end = System.nanoTime() + 2 * PATIENCE.toNanos();
+        persons.forEach(person -> requestAndConfirm(engine, number, person));
+        long end = System.nanoTime() + 2 * TIMEOUT.toNanos();
         while (!engine.erasures().list(OFFICER).stream()
                 .allMatch(one -> one.state() == State.ERASED && one.pending().isEmpty())) {
             assertThat(System.nanoTime())
@@ -211,13 +211,13 @@ class ErasureIT {
 
     /** Creates a node backup and an online H2 backup, and unpacks them so that they can be searched. */
     private void backUp() throws Exception {
-        Backup.make(QuorumConfig.singleMachine(LOG, folder), kept.resolve("node"), Optional.empty(), "");
-        Path zip = kept.resolve("before.zip");
-        try (Connection connection = DriverManager.getConnection(new H2Folder(database()).url(), "sa", "");
+        LedgerBackup.create(LedgerNodeConfig.singleMachine(LOG, directory), backups.resolve("node"), Optional.empty(), "");
+        Path zip = backups.resolve("before.zip");
+        try (Connection connection = DriverManager.getConnection(new H2Directory(database()).url(), "sa", "");
                 Statement statement = connection.createStatement()) {
             statement.execute("backup to '" + zip + "'");
         }
-        for (Path file : filesOf(kept)) {
+        for (Path file : filesOf(backups)) {
             if (file.toString().endsWith(".zip")) {
                 unpack(file);
             }
@@ -227,16 +227,16 @@ class ErasureIT {
     private void unpack(Path zip) throws IOException {
         try (ZipInputStream in = new ZipInputStream(Files.newInputStream(zip))) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                Files.write(kept.resolve("unpacked-" + entry.getName().replace('/', '-')), in.readAllBytes());
+                Files.write(backups.resolve("unpacked-" + entry.getName().replace('/', '-')), in.readAllBytes());
             }
         }
     }
 
-    private long filesWith(byte[] sought) throws IOException {
+    private long countFilesWith(byte[] sought) throws IOException {
         String text = new String(sought, StandardCharsets.ISO_8859_1);
         long found = 0;
-        for (Path place : List.of(folder, kept)) {
-            for (Path file : filesOf(place)) {
+        for (Path root : List.of(directory, backups)) {
+            for (Path file : filesOf(root)) {
                 found += contains(file, text) ? 1 : 0;
             }
         }
@@ -244,9 +244,9 @@ class ErasureIT {
     }
 
     /** Retries if a file is replaced during the scan, since voters write continuously. */
-    private static List<Path> filesOf(Path place) throws IOException {
+    private static List<Path> filesOf(Path root) throws IOException {
         while (true) {
-            try (Stream<Path> files = Files.walk(place)) {
+            try (Stream<Path> files = Files.walk(root)) {
                 return files.filter(Files::isRegularFile).toList();
             } catch (UncheckedIOException e) {
                 if (!(e.getCause() instanceof NoSuchFileException)) {
@@ -265,7 +265,7 @@ class ErasureIT {
     }
 
     /** H2 stores a three-byte character without UTF-8's marker bits on the two continuation bytes. */
-    private static byte[] asH2Writes(String text) {
+    private static byte[] toH2Encoding(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (bytes[i] & 0xC0) == 0x80 ? (byte) (bytes[i] & 0x3F) : bytes[i];
@@ -273,16 +273,16 @@ class ErasureIT {
         return bytes;
     }
 
-    private void holdsInClear(String text, boolean wanted) throws IOException {
-        long found = filesWith(asH2Writes(text));
+    private void assertPlaintextOnDisk(String text, boolean expected) throws IOException {
+        long found = countFilesWith(toH2Encoding(text));
         for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            found += filesWith(text.getBytes(charset));
+            found += countFilesWith(text.getBytes(charset));
         }
-        assertThat(found > 0).as("files hold '" + text + "'").isEqualTo(wanted);
+        assertThat(found > 0).as("files hold '" + text + "'").isEqualTo(expected);
     }
 
     private byte[] ciphertext(String number, String field) throws Exception {
-        try (Connection connection = DriverManager.getConnection(new H2Folder(database()).url(), "sa", "");
+        try (Connection connection = DriverManager.getConnection(new H2Directory(database()).url(), "sa", "");
                 PreparedStatement query = connection.prepareStatement(
                         "select CIPHERTEXT_ from CH_FIELD where CASE_NUMBER_ = ? and FIELD_ = ?")) {
             query.setString(1, number);
@@ -295,83 +295,83 @@ class ErasureIT {
     }
 
     @Test
-    void whoIsErasedIsInNoFileAnyMoreAndEveryProofStands() throws Exception {
+    void erasureRemovesPlaintextAndKeepsProofsValid() throws Exception {
         String number;
         List<String> erased;
         List<byte[]> keys = new ArrayList<>();
         List<byte[]> issued = new ArrayList<>();
-        byte[] sealed;
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine(LOG, folder));
-                Engine engine = start(quorum)) {
-            number = file(engine);
+        byte[] encrypted;
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine(LOG, directory));
+                Engine engine = start(ledgerNode)) {
+            number = submit(engine);
             assertThat(states(engine, number)).doesNotContainValue(Field.State.ERASED);
-            erased = ids(engine, number, List.of("citizen", "holders[1]"));
+            erased = subjectIds(engine, number, List.of("citizen", "holders[1]"));
             for (String person : erased) {
-                keys.add(quorum.personKeys().find(person).orElseThrow());
+                keys.add(ledgerNode.subjectKeys().find(person).orElseThrow());
             }
             for (long leaf : leaves(engine, number)) {
                 issued.add(receipt(engine, number, leaf).getBytes(StandardCharsets.UTF_8));
             }
-            issued.add(PATIENT.on(() -> engine.cases().page(FOUNDER, number))
-                    .html("https://permits.example/verify", quorum.verifierKey(), ZoneOffset.UTC)
+            issued.add(RETRY.call(() -> engine.cases().proofPage(FOUNDER, number))
+                    .html("https://permits.example/verify", ledgerNode.verifierKey(), ZoneOffset.UTC)
                     .getBytes(StandardCharsets.UTF_8));
             backUp();
-            sealed = ciphertext(number, "holders[1]");
-            assertThat(filesWith(sealed)).as("database and its backup").isGreaterThanOrEqualTo(1);
+            encrypted = ciphertext(number, "holders[1]");
+            assertThat(countFilesWith(encrypted)).as("database and its backup").isGreaterThanOrEqualTo(1);
             for (byte[] key : keys) {
-                assertThat(filesWith(key)).as("the search finds keys").isGreaterThanOrEqualTo(2);
+                assertThat(countFilesWith(key)).as("the search finds keys").isGreaterThanOrEqualTo(2);
             }
-            holdsInClear("天山乳业", true); // a public value, to show that the search works
+            assertPlaintextOnDisk("天山乳业", true); // a public value, to show that the search works
             erase(engine, number, erased);
-            nothingIsLeft(keys);
-            showsThatTwoWereErased(quorum, engine, number);
+            assertNoKeyOrPlaintextOnDisk(keys);
+            assertTwoSubjectsErased(ledgerNode, engine, number);
         }
-        Map<String, String> persons = persons(number);
+        Map<String, String> persons = subjectsByField(number);
         Files.delete(database().resolve("engine.mv.db"));
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine(LOG, folder));
-                Engine engine = start(quorum)) {
-            showsThatTwoWereErased(quorum, engine, number);
-            nothingIsLeft(keys);
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(quorum.verifierKey())));
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine(LOG, directory));
+                Engine engine = start(ledgerNode)) {
+            assertTwoSubjectsErased(ledgerNode, engine, number);
+            assertNoKeyOrPlaintextOnDisk(keys);
+            ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
             assertThat(issued).hasSizeGreaterThan(2);
             for (byte[] file : issued) {
-                assertThat(verifier.verify(file)).isInstanceOfAny(Verdict.Valid.class, Verdict.ValidCase.class);
+                assertThat(verifier.verify(file)).isInstanceOfAny(ReceiptVerdict.Valid.class, ReceiptVerdict.ValidCase.class);
             }
         }
-        assertThat(persons(number)).isEqualTo(persons);
-        assertThat(filesWith(sealed)).as("what is left is ciphertext").isGreaterThanOrEqualTo(1);
+        assertThat(subjectsByField(number)).isEqualTo(persons);
+        assertThat(countFilesWith(encrypted)).as("what is left is ciphertext").isGreaterThanOrEqualTo(1);
     }
 
-    private void nothingIsLeft(List<byte[]> keys) throws IOException {
+    private void assertNoKeyOrPlaintextOnDisk(List<byte[]> keys) throws IOException {
         for (byte[] key : keys) {
-            assertThat(filesWith(key)).isZero();
+            assertThat(countFilesWith(key)).isZero();
         }
-        holdsInClear("王胡杨", false);
-        holdsInClear("650102199003074516", false);
+        assertPlaintextOnDisk("王胡杨", false);
+        assertPlaintextOnDisk("650102199003074516", false);
     }
 
     @Test
-    void aVoterThatWasAwayIsNamedUntilItHasPurgedToo() throws Exception {
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine(LOG, folder));
-                Engine engine = start(quorum)) {
-            String number = file(engine);
-            String person = ids(engine, number, List.of("citizen")).getFirst();
-            byte[] key = quorum.personKeys().find(person).orElseThrow();
-            quorum.stop("voter-3");
-            String id = decide(engine, number, person);
+    void offlineVoterIsListedUntilItHasPurged() throws Exception {
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine(LOG, directory));
+                Engine engine = start(ledgerNode)) {
+            String number = submit(engine);
+            String person = subjectIds(engine, number, List.of("citizen")).getFirst();
+            byte[] key = ledgerNode.subjectKeys().find(person).orElseThrow();
+            ledgerNode.stop("voter-3");
+            String id = requestAndConfirm(engine, number, person);
             assertThat(certificate(engine, id)).containsPattern("\"pending\":\\[[^]]*\"voter-3\"");
-            quorum.start("voter-3");
+            ledgerNode.start("voter-3");
             erase(engine, number, List.of());
-            assertThat(filesWith(key)).isZero();
+            assertThat(countFilesWith(key)).isZero();
             String certificate = certificate(engine, id);
             assertThat(certificate).contains("\"pending\":[]", "voter-3");
-            ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(quorum.verifierKey())));
+            ReceiptVerifier verifier = new ReceiptVerifier(List.of(VerifierKey.parse(ledgerNode.verifierKey())));
             assertThat(verifier.verify(certificate.getBytes(StandardCharsets.UTF_8)))
-                    .isInstanceOf(Verdict.Valid.class);
+                    .isInstanceOf(ReceiptVerdict.Valid.class);
         }
     }
 
     private static String certificate(Engine engine, String id) throws InterruptedException {
-        return patiently(() -> engine.erasures().certificate(OFFICER, id).text());
+        return retry(() -> engine.erasures().certificate(OFFICER, id).text());
     }
 }

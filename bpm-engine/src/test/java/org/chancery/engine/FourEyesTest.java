@@ -3,14 +3,14 @@ package org.chancery.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.chancery.engine.DutyOffice.ALMIGHTY;
-import static org.chancery.engine.DutyOffice.CASHIER;
-import static org.chancery.engine.DutyOffice.CHIEF;
-import static org.chancery.engine.DutyOffice.COUNTER;
-import static org.chancery.engine.casework.BareEngine.ADMIN;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AMR_WANG;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.OrganisationFixture.SUPERUSER;
+import static org.chancery.engine.OrganisationFixture.CASHIER;
+import static org.chancery.engine.OrganisationFixture.CHIEF;
+import static org.chancery.engine.OrganisationFixture.COUNTER;
+import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_WANG;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,11 +26,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.chancery.engine.EngineException.ModelRefused;
-import org.chancery.engine.Inboxes.Filter;
-import org.chancery.engine.Inboxes.Whose;
-import org.chancery.engine.conformance.Conformance;
-import org.chancery.engine.conformance.Finding;
-import org.chancery.engine.identity.Acting;
+import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.InboxService.Scope;
+import org.chancery.engine.conformance.LedgerConformance;
+import org.chancery.engine.conformance.CheckerFinding;
+import org.chancery.engine.identity.ActorContext;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -43,193 +43,193 @@ import org.operaton.bpm.engine.TaskService;
 import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 
 /**
- * Tests that a model's separation of duties holds at every entry point. {@code FourEyesRestTest} covers the REST API
- * and workers.
+ * Tests that a model's separation of duties holds at every entry point. {@code SeparationOfDutiesRestTest} covers the
+ * REST API and workers.
  */
 @EachDatabase
 class FourEyesTest {
 
-    private static DutyOffice office;
+    private static OrganisationFixture fixture;
     private static RuntimeService runtime;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        office = new DutyOffice(folder, Clock.systemUTC());
-        runtime = office.node.processEngine().getRuntimeService();
+    static void start(@TempDir Path directory) {
+        fixture = new OrganisationFixture(directory, Clock.systemUTC());
+        runtime = fixture.node.processEngine().getRuntimeService();
     }
 
     @AfterEach
-    void everybodyIsBack() {
-        office.duties.substitutions(ADMIN).stream()
-                .filter(one -> one.cover().until().isAfter(Instant.now()))
-                .forEach(one -> office.duties.endSubstitution(ADMIN, one.id()));
+    void endSubstitutions() {
+        fixture.organisation.substitutions(ADMIN).stream()
+                .filter(one -> one.terms().until().isAfter(Instant.now()))
+                .forEach(one -> fixture.organisation.endSubstitution(ADMIN, one.id()));
     }
 
     @AfterAll
-    static void allIsInOrder() {
-        try (DutyOffice stopping = office) {
-            stopping.isInOrder(Clock.systemUTC());
+    static void verifyAndStop() {
+        try (OrganisationFixture stopping = fixture) {
+            stopping.assertConsistentAndConformant(Clock.systemUTC());
         }
     }
 
-    private static String checkedBy(Actor first) {
-        String number = office.file("permit");
-        office.complete(first, number, "check");
+    private static String createCaseCheckedBy(Actor first) {
+        String number = fixture.submit("permit");
+        fixture.complete(first, number, "check");
         return number;
     }
 
-    private static void standsIn(Actor deputy, Actor absent) {
+    private static void addSubstitute(Actor substitute, Actor absent) {
         Instant now = Instant.now();
-        office.duties.substitute(
+        fixture.organisation.createSubstitution(
                 absent,
-                new Duties.Cover(absent.personId(), deputy.personId(), now, now.plus(Duration.ofDays(1)), Set.of()));
+                new OrganisationService.SubstitutionTerms(absent.personId(), substitute.personId(), now, now.plus(Duration.ofDays(1)), Set.of()));
     }
 
     @Test
-    void whoeverCheckedNeitherTakesNorCompletesTheApproval() {
-        String number = checkedBy(AMR_LI);
-        String task = office.task(number, "approve");
-        office.refused("task.four-eyes", () -> office.tasks.claim(AMR_LI, task));
-        office.refused("task.four-eyes", () -> office.tasks.complete(AMR_LI, task, Map.of()));
-        assertThat(office.duties.handling(AMR_LI, task).barred()).isTrue();
-        assertThat(office.duties.handling(AMR_WANG, task).barred()).isFalse();
+    void reviewerCannotClaimOrCompleteTheApproval() {
+        String number = createCaseCheckedBy(AMR_LI);
+        String task = fixture.task(number, "approve");
+        fixture.assertRejected("task.four-eyes", () -> fixture.tasks.claim(AMR_LI, task));
+        fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(AMR_LI, task, Map.of()));
+        assertThat(fixture.organisation.taskPermissions(AMR_LI, task).barred()).isTrue();
+        assertThat(fixture.organisation.taskPermissions(AMR_WANG, task).barred()).isFalse();
 
-        office.complete(AMR_WANG, number, "approve");
-        assertThat(office.tokens(number)).containsExactly("pay");
-        office.complete(AMR_LI, checkedBy(AMR_WANG), "approve"); // the rule applies only within one case
+        fixture.complete(AMR_WANG, number, "approve");
+        assertThat(fixture.tokens(number)).containsExactly("pay");
+        fixture.complete(AMR_LI, createCaseCheckedBy(AMR_WANG), "approve"); // the rule applies only within one case
     }
 
     @Test
-    void nobodyHandsItToThem() {
-        String task = office.task(checkedBy(AMR_LI), "approve");
-        office.refused("task.colleague-barred", () -> office.duties.assign(CHIEF, task, "p-li"));
-        office.refused("task.colleague-barred", () -> office.duties.assign(ADMIN, task, "p-li"));
-        office.tasks.claim(AMR_WANG, task);
-        office.refused("task.colleague-barred", () -> office.duties.delegate(AMR_WANG, task, "p-li"));
-        assertThat(office.duties.colleagues(AMR_WANG, task)).containsExactly("p-almighty", "p-chief");
+    void approvalCannotBeAssignedToTheReviewer() {
+        String task = fixture.task(createCaseCheckedBy(AMR_LI), "approve");
+        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(CHIEF, task, "p-li"));
+        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(ADMIN, task, "p-li"));
+        fixture.tasks.claim(AMR_WANG, task);
+        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.delegate(AMR_WANG, task, "p-li"));
+        assertThat(fixture.organisation.eligibleAssignees(AMR_WANG, task)).containsExactly("p-almighty", "p-chief");
     }
 
     @Test
     void noRoleIsExcepted() {
-        String task = office.task(checkedBy(ALMIGHTY), "approve");
-        office.refused("task.four-eyes", () -> office.tasks.complete(ALMIGHTY, task, Map.of()));
-        office.refused("task.colleague-barred", () -> office.duties.assign(ALMIGHTY, task, "p-almighty"));
+        String task = fixture.task(createCaseCheckedBy(SUPERUSER), "approve");
+        fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(SUPERUSER, task, Map.of()));
+        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(SUPERUSER, task, "p-almighty"));
     }
 
     @Test
-    void aScriptBelowTheFacesIsRefusedToo() {
-        String task = office.task(checkedBy(AMR_LI), "approve");
-        TaskService below = office.node.processEngine().getTaskService();
-        office.refused("task.four-eyes", () -> Acting.as(AMR_LI, () -> below.claim(task, "p-li")));
-        office.refused("task.colleague-barred", () -> Acting.as(ADMIN, () -> below.setAssignee(task, "p-li")));
-        below.setAssignee(task, "p-li"); // without an actor
-        office.refused("task.four-eyes", () -> Acting.as(AMR_LI, () -> below.complete(task)));
-        office.refused("task.nobody-acts", () -> below.complete(task));
+    void directEngineCallIsRejectedToo() {
+        String task = fixture.task(createCaseCheckedBy(AMR_LI), "approve");
+        TaskService taskService = fixture.node.processEngine().getTaskService();
+        fixture.assertRejected("task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.claim(task, "p-li")));
+        fixture.assertRejected("task.colleague-barred", () -> ActorContext.runAs(ADMIN, () -> taskService.setAssignee(task, "p-li")));
+        taskService.setAssignee(task, "p-li"); // without an actor
+        fixture.assertRejected("task.four-eyes", () -> ActorContext.runAs(AMR_LI, () -> taskService.complete(task)));
+        fixture.assertRejected("task.nobody-acts", () -> taskService.complete(task));
     }
 
     @Test
-    void aBulkActLeavesOutWhatTheyCheckedAndSaysWhy() {
-        String barred = office.task(checkedBy(AMR_LI), "approve");
-        Set<String> both = Set.of(barred, office.task(checkedBy(AMR_WANG), "approve"));
-        Filter all = Filter.of(Whose.GROUPS);
-        Map<String, Bulk> acts = Map.of(
+    void bulkActionSkipsTasksTheUserReviewedAndSaysWhy() {
+        String barred = fixture.task(createCaseCheckedBy(AMR_LI), "approve");
+        Set<String> both = Set.of(barred, fixture.task(createCaseCheckedBy(AMR_WANG), "approve"));
+        Filter all = Filter.of(Scope.GROUPS);
+        Map<String, BulkTaskOperation> operations = Map.of(
                 "task.four-eyes",
-                Bulk.dryRun(inboxes(), AMR_LI, new Bulk.Request(Bulk.Act.CLAIM, "", all, false, both)),
+                BulkTaskOperation.dryRun(inboxes(), AMR_LI, new BulkTaskOperation.Request(BulkTaskOperation.Action.CLAIM, "", all, false, both)),
                 "task.colleague-barred",
-                Bulk.dryRun(inboxes(), CHIEF, new Bulk.Request(Bulk.Act.REASSIGN, "p-li", all, false, both)));
-        acts.forEach((code, bulk) -> {
-            assertThat(bulk.left()).as("by the dry run").isOne();
-            while (bulk.left() > 0) {
-                bulk.proceed();
+                BulkTaskOperation.dryRun(inboxes(), CHIEF, new BulkTaskOperation.Request(BulkTaskOperation.Action.REASSIGN, "p-li", all, false, both)));
+        operations.forEach((code, bulk) -> {
+            assertThat(bulk.remaining()).as("by the dry run").isOne();
+            while (bulk.remaining() > 0) {
+                bulk.executeNext();
             }
             assertThat(bulk.done()).isOne();
-            assertThat(bulk.refused())
-                    .map(refused -> refused.task().id() + " " + refused.why().code())
+            assertThat(bulk.rejected())
+                    .map(rejected -> rejected.task().id() + " " + rejected.error().code())
                     .containsExactly(barred + " " + code);
         });
     }
 
     @Test
-    void whatIsBarredIsNotTheirNextTaskThoughTheyHoldIt() {
-        Filter free = Filter.of(Whose.TO_DO).searching(checkedBy(AMR_LI));
-        assertThat(inboxes().next(AMR_LI, free, "")).isEmpty();
-        assertThat(inboxes().next(AMR_WANG, free, "")).isPresent();
+    void barredTaskIsNotOfferedAsNextEvenIfAssigned() {
+        Filter free = Filter.of(Scope.TO_DO).withSearch(createCaseCheckedBy(AMR_LI));
+        assertThat(inboxes().claimNext(AMR_LI, free, "")).isEmpty();
+        assertThat(inboxes().claimNext(AMR_WANG, free, "")).isPresent();
 
-        String number = office.file("survey");
-        office.tasks.claim(AMR_LI, office.task(number, "outside"));
-        office.complete(AMR_LI, number, "inside");
-        assertThat(inboxes().next(AMR_LI, Filter.of(Whose.TO_DO).searching(number), ""))
+        String number = fixture.submit("survey");
+        fixture.tasks.claim(AMR_LI, fixture.task(number, "outside"));
+        fixture.complete(AMR_LI, number, "inside");
+        assertThat(inboxes().claimNext(AMR_LI, Filter.of(Scope.TO_DO).withSearch(number), ""))
                 .map(next -> next.row().task().element())
                 .contains("fileInside");
     }
 
-    private static Inboxes inboxes() {
-        return office.node.workplace().inboxes();
+    private static InboxService inboxes() {
+        return fixture.node.backOffice().inboxes();
     }
 
     @Test
-    void aBatchThatDoesBothInOneTransactionDoesNeither() {
-        String number = office.file("survey");
-        List<String> both = List.of(office.task(number, "inside"), office.task(number, "outside"));
-        both.forEach(task -> office.tasks.claim(AMR_LI, task));
+    void batchThatDoesBothInOneTransactionDoesNeither() {
+        String number = fixture.submit("survey");
+        List<String> both = List.of(fixture.task(number, "inside"), fixture.task(number, "outside"));
+        both.forEach(task -> fixture.tasks.claim(AMR_LI, task));
         var engine =
-                (ProcessEngineConfigurationImpl) office.node.processEngine().getProcessEngineConfiguration();
-        office.refused(
+                (ProcessEngineConfigurationImpl) fixture.node.processEngine().getProcessEngineConfiguration();
+        fixture.assertRejected(
                 "task.four-eyes",
-                () -> Acting.as(
+                () -> ActorContext.runAs(
                         AMR_LI,
                         () -> engine.getCommandExecutorTxRequired().execute(context -> {
                             both.forEach(engine.getTaskService()::complete);
                             return both;
                         })));
-        assertThat(office.tokens(number)).containsExactlyInAnyOrder("inside", "outside");
+        assertThat(fixture.tokens(number)).containsExactlyInAnyOrder("inside", "outside");
     }
 
     @Test
-    void ofTwoTasksCompletedAtOneMomentByOnePersonOnePasses() {
+    void onlyOneOfTwoConcurrentCompletionsByOnePersonSucceeds() {
         for (int round = 0; round < 8; round++) {
-            String number = office.file("survey");
-            String inside = office.task(number, "inside");
-            String outside = office.task(number, "outside");
-            assertThat(DutyOffice.race(
-                            () -> office.tasks.complete(AMR_LI, inside, Map.of()),
-                            () -> office.tasks.complete(AMR_LI, outside, Map.of())))
-                    .map(refusal -> refusal.map(DutyOffice::code).orElse("done"))
+            String number = fixture.submit("survey");
+            String inside = fixture.task(number, "inside");
+            String outside = fixture.task(number, "outside");
+            assertThat(OrganisationFixture.race(
+                            () -> fixture.tasks.complete(AMR_LI, inside, Map.of()),
+                            () -> fixture.tasks.complete(AMR_LI, outside, Map.of())))
+                    .map(rejection -> rejection.map(OrganisationFixture::errorCode).orElse("done"))
                     .containsExactlyInAnyOrder("done", "task.four-eyes");
         }
     }
 
     @Test
-    void aDeputyDoesNotDoItInTheNameOfWhoeverChecked() {
-        String number = checkedBy(AMR_LI);
-        standsIn(COUNTER, AMR_LI);
-        office.refused("task.four-eyes-deputy", () -> office.complete(COUNTER, number, "approve"));
-        office.refused("task.four-eyes-deputy", () -> office.tasks.claim(COUNTER, office.task(number, "approve")));
+    void substituteCannotApproveOnBehalfOfTheReviewer() {
+        String number = createCaseCheckedBy(AMR_LI);
+        addSubstitute(COUNTER, AMR_LI);
+        fixture.assertRejected("task.four-eyes-deputy", () -> fixture.complete(COUNTER, number, "approve"));
+        fixture.assertRejected("task.four-eyes-deputy", () -> fixture.tasks.claim(COUNTER, fixture.task(number, "approve")));
     }
 
     @Test
-    void whoeverCheckedDoesNotDoItAsADeputy() {
-        String number = checkedBy(AMR_LI);
-        office.tasks.claim(AMR_WANG, office.task(number, "approve"));
-        standsIn(AMR_LI, AMR_WANG);
-        office.refused("task.four-eyes", () -> office.complete(AMR_LI, number, "approve"));
+    void reviewerCannotApproveAsASubstitute() {
+        String number = createCaseCheckedBy(AMR_LI);
+        fixture.tasks.claim(AMR_WANG, fixture.task(number, "approve"));
+        addSubstitute(AMR_LI, AMR_WANG);
+        fixture.assertRejected("task.four-eyes", () -> fixture.complete(AMR_LI, number, "approve"));
     }
 
     @Test
-    void whatADeputyCheckedCountsForBoth() {
-        standsIn(COUNTER, AMR_LI);
-        String number = checkedBy(COUNTER);
-        office.refused("task.four-eyes", () -> office.complete(AMR_LI, number, "approve"));
-        office.refused("task.four-eyes", () -> office.complete(COUNTER, number, "approve"));
+    void substitutesReviewBarsBothPeople() {
+        addSubstitute(COUNTER, AMR_LI);
+        String number = createCaseCheckedBy(COUNTER);
+        fixture.assertRejected("task.four-eyes", () -> fixture.complete(AMR_LI, number, "approve"));
+        fixture.assertRejected("task.four-eyes", () -> fixture.complete(COUNTER, number, "approve"));
     }
 
     @Test
-    void whoeverCheckedDoesNotLeaveTheApprovalOut() {
-        String instance = office.instance(checkedBy(ALMIGHTY));
-        office.refused(
+    void reviewerCannotSkipTheApproval() {
+        String instance = fixture.instance(createCaseCheckedBy(SUPERUSER));
+        fixture.assertRejected(
                 "task.four-eyes-course",
-                () -> Acting.as(
-                        ALMIGHTY,
+                () -> ActorContext.runAs(
+                        SUPERUSER,
                         () -> runtime.createProcessInstanceModification(instance)
                                 .startAfterActivity("approve")
                                 .cancelAllForActivity("approve")
@@ -237,11 +237,11 @@ class FourEyesTest {
     }
 
     @Test
-    void norDoesWhoeverLeftTheCheckOutApprove(@TempDir Path folder) {
-        try (DutyOffice own = new DutyOffice(folder, Clock.systemUTC())) { // a separate node, because a manual modification is a deviation
-            String number = own.file("permit");
-            Acting.as(
-                    ALMIGHTY,
+    void userWhoSkippedTheReviewCannotApprove(@TempDir Path directory) {
+        try (OrganisationFixture own = new OrganisationFixture(directory, Clock.systemUTC())) { // a separate node, because a manual modification is a deviation
+            String number = own.submit("permit");
+            ActorContext.runAs(
+                    SUPERUSER,
                     () -> own.node
                             .processEngine()
                             .getRuntimeService()
@@ -249,114 +249,114 @@ class FourEyesTest {
                             .startBeforeActivity("approve")
                             .cancelAllForActivity("check")
                             .execute());
-            own.refused("task.four-eyes", () -> own.complete(ALMIGHTY, number, "approve"));
+            own.assertRejected("task.four-eyes", () -> own.complete(SUPERUSER, number, "approve"));
             own.complete(AMR_LI, number, "approve");
         }
     }
 
     @Test
-    void theJudgeNamesALeaderThatLetsOnePersonDoBoth() throws IOException {
-        standsIn(COUNTER, AMR_WANG);
-        String number = checkedBy(AMR_LI);
+    void checkerReportsALeaderThatLetsOnePersonDoBoth() throws IOException {
+        addSubstitute(COUNTER, AMR_WANG);
+        String number = createCaseCheckedBy(AMR_LI);
         String first = lastRecord().at("/actor/key").asText();
-        office.complete(COUNTER, number, "approve");
+        fixture.complete(COUNTER, number, "approve");
         JsonNode approval = lastRecord();
-        assertThat(found(record -> record)).isEmpty();
+        assertThat(conformanceFindings(record -> record)).isEmpty();
         for (String second : List.of(
                 approval.at("/actor/key").asText(), approval.findValue("for").asText())) {
-            assertThat(found(record -> record.replace(second, first))).containsExactly("same-person approve");
+            assertThat(conformanceFindings(record -> record.replace(second, first))).containsExactly("same-person approve");
         }
     }
 
     @Test
-    void stepsOfACalledProcessAndOfItsCallerAreKeptApartWhicheverSaysSo() {
-        String number = office.file("grant");
-        standsIn(COUNTER, ALMIGHTY);
-        office.complete(COUNTER, number, "propose");
-        String read = office.task(number, "read");
-        office.refused("task.four-eyes", () -> office.tasks.complete(ALMIGHTY, read, Map.of()));
-        office.refused("task.four-eyes", () -> office.tasks.claim(COUNTER, read));
-        office.refused("task.colleague-barred", () -> office.duties.assign(ADMIN, read, "p-almighty"));
-        office.refused(
+    void separationAppliesAcrossCallerAndCalledProcess() {
+        String number = fixture.submit("grant");
+        addSubstitute(COUNTER, SUPERUSER);
+        fixture.complete(COUNTER, number, "propose");
+        String read = fixture.task(number, "read");
+        fixture.assertRejected("task.four-eyes", () -> fixture.tasks.complete(SUPERUSER, read, Map.of()));
+        fixture.assertRejected("task.four-eyes", () -> fixture.tasks.claim(COUNTER, read));
+        fixture.assertRejected("task.colleague-barred", () -> fixture.organisation.assign(ADMIN, read, "p-almighty"));
+        fixture.assertRejected(
                 "task.four-eyes-course",
-                () -> Acting.as(
-                        ALMIGHTY,
-                        () -> runtime.createProcessInstanceModification(office.instance(number))
+                () -> ActorContext.runAs(
+                        SUPERUSER,
+                        () -> runtime.createProcessInstanceModification(fixture.instance(number))
                                 .startBeforeActivity("sign")
                                 .cancelAllForActivity("vet")
                                 .execute()));
-        office.complete(AMR_LI, number, "read");
+        fixture.complete(AMR_LI, number, "read");
 
-        String trace = office.work(number);
+        String trace = fixture.externalTask(number);
         workers().lock(trace, "w", 600_000);
-        office.refused(
-                "task.four-eyes", () -> Acting.as(ALMIGHTY, () -> workers().handleFailure(trace, "w", "", 1, 0)));
-        office.refused("task.nobody-acts", () -> workers().handleFailure(trace, "w", "", 1, 0));
-        Acting.as(CASHIER, () -> workers().handleFailure(trace, "w", "", 1, 0));
-        office.complete(ALMIGHTY, number, "sign");
-        office.refused("task.four-eyes", () -> office.complete(AMR_LI, number, "hand"));
-        office.complete(AMR_WANG, number, "hand");
+        fixture.assertRejected(
+                "task.four-eyes", () -> ActorContext.runAs(SUPERUSER, () -> workers().handleFailure(trace, "w", "", 1, 0)));
+        fixture.assertRejected("task.nobody-acts", () -> workers().handleFailure(trace, "w", "", 1, 0));
+        ActorContext.runAs(CASHIER, () -> workers().handleFailure(trace, "w", "", 1, 0));
+        fixture.complete(SUPERUSER, number, "sign");
+        fixture.assertRejected("task.four-eyes", () -> fixture.complete(AMR_LI, number, "hand"));
+        fixture.complete(AMR_WANG, number, "hand");
     }
 
     @Test
-    void aFailureThatTheModelTakesForAnErrorIsTheWorkersVerdict() {
-        String number = office.file("grant");
-        office.complete(AMR_LI, number, "propose");
-        office.complete(AMR_WANG, number, "read");
-        String trace = office.work(number);
-        Acting.as(ALMIGHTY, () -> workers().lock(trace, "w", 600_000));
-        Acting.as(ALMIGHTY, () -> workers().handleFailure(trace, "w", "", 1, 0));
-        office.refused("task.four-eyes", () -> office.complete(ALMIGHTY, number, "sign"));
+    void failureThatTheModelTakesForAnErrorIsTheWorkersVerdict() {
+        String number = fixture.submit("grant");
+        fixture.complete(AMR_LI, number, "propose");
+        fixture.complete(AMR_WANG, number, "read");
+        String trace = fixture.externalTask(number);
+        ActorContext.runAs(SUPERUSER, () -> workers().lock(trace, "w", 600_000));
+        ActorContext.runAs(SUPERUSER, () -> workers().handleFailure(trace, "w", "", 1, 0));
+        fixture.assertRejected("task.four-eyes", () -> fixture.complete(SUPERUSER, number, "sign"));
     }
 
     private static ExternalTaskService workers() {
-        return office.node.processEngine().getExternalTaskService();
+        return fixture.node.processEngine().getExternalTaskService();
     }
 
     @Test
-    void theJudgeNamesOnePersonInTwoProcessesOfACase() throws IOException {
-        String number = office.file("grant");
-        office.complete(AMR_LI, number, "propose");
+    void checkerReportsOnePersonInTwoProcessesOfACase() throws IOException {
+        String number = fixture.submit("grant");
+        fixture.complete(AMR_LI, number, "propose");
         String proposer = lastRecord().at("/actor/key").asText();
-        office.complete(AMR_WANG, number, "read");
+        fixture.complete(AMR_WANG, number, "read");
         String reader = lastRecord().at("/actor/key").asText();
-        String trace = office.work(number);
-        Acting.as(CASHIER, () -> workers().lock(trace, "w", 600_000));
-        Acting.as(CASHIER, () -> workers().handleBpmnError(trace, "w", "doubt"));
-        office.complete(ALMIGHTY, number, "sign");
-        office.complete(CHIEF, number, "hand");
+        String trace = fixture.externalTask(number);
+        ActorContext.runAs(CASHIER, () -> workers().lock(trace, "w", 600_000));
+        ActorContext.runAs(CASHIER, () -> workers().handleBpmnError(trace, "w", "doubt"));
+        fixture.complete(SUPERUSER, number, "sign");
+        fixture.complete(CHIEF, number, "hand");
         String hander = lastRecord().at("/actor/key").asText();
 
-        assertThat(found(record -> record.replace(reader, proposer))).containsExactly("same-person read");
-        assertThat(found(record -> record.replace(hander, reader))).containsExactly("same-person hand");
+        assertThat(conformanceFindings(record -> record.replace(reader, proposer))).containsExactly("same-person read");
+        assertThat(conformanceFindings(record -> record.replace(hander, reader))).containsExactly("same-person hand");
     }
 
     @Test
-    void aStepOfAnotherProcessHasToBeThereAndToStay() {
-        assertThat(findings(DutyOffice.GRANT.replace("vetting/trace", "vetting/trice vetting/begun nothing/read")))
+    void referencedStepOfAnotherProcessMustKeepExisting() {
+        assertThat(deploymentFindings(OrganisationFixture.GRANT.replace("vetting/trace", "vetting/trice vetting/begun nothing/read")))
                 .hasSize(6)
                 .containsOnly("model.separate-from propose", "model.separate-from sign");
-        assertThat(findings(DutyOffice.VETTING.replace("\"trace\"", "\"track\"")))
+        assertThat(deploymentFindings(OrganisationFixture.VETTING.replace("\"trace\"", "\"track\"")))
                 .containsOnly("model.separate-needed vetting");
-        office.node.models().deploy(ADMIN, "alone", DutyOffice.files(DutyOffice.VETTING.replace("g1", "g0")));
+        fixture.node.models().deploy(ADMIN, "alone", OrganisationFixture.files(OrganisationFixture.VETTING.replace("g1", "g0")));
     }
 
     /** A running grant would call the new vetting process, which lacks the step that its model refers to. */
     @Test
-    void aStepThatAnotherProcessNamesIsNotRenamedInBothAtOnce() {
-        Map<String, byte[]> both = new HashMap<>(DutyOffice.files(DutyOffice.GRANT.replace("/trace", "/track")));
-        String vetting = DutyOffice.VETTING.replace("\"trace\"", "\"track\"");
-        both.put("vetting.bpmn", DutyOffice.files(vetting).get("permits.bpmn"));
-        assertThat(findings(both)).containsOnly("model.separate-needed vetting");
+    void stepThatAnotherProcessNamesIsNotRenamedInBothAtOnce() {
+        Map<String, byte[]> both = new HashMap<>(OrganisationFixture.files(OrganisationFixture.GRANT.replace("/trace", "/track")));
+        String vetting = OrganisationFixture.VETTING.replace("\"trace\"", "\"track\"");
+        both.put("vetting.bpmn", OrganisationFixture.files(vetting).get("permits.bpmn"));
+        assertThat(deploymentFindings(both)).containsOnly("model.separate-needed vetting");
     }
 
-    private static List<String> findings(String sketch) {
-        return findings(DutyOffice.files(sketch));
+    private static List<String> deploymentFindings(String template) {
+        return deploymentFindings(OrganisationFixture.files(template));
     }
 
-    private static List<String> findings(Map<String, byte[]> files) {
+    private static List<String> deploymentFindings(Map<String, byte[]> files) {
         return catchThrowableOfType(
-                        ModelRefused.class, () -> office.node.models().deploy(ADMIN, "mistaken", files))
+                        ModelRefused.class, () -> fixture.node.models().deploy(ADMIN, "mistaken", files))
                 .findings()
                 .stream()
                 .map(finding -> finding.code() + " " + finding.element())
@@ -365,63 +365,63 @@ class FourEyesTest {
 
     private static JsonNode lastRecord() throws IOException {
         return new ObjectMapper()
-                .readTree(office.ledger.leaf(office.ledger.head().size() - 1).publicPart());
+                .readTree(fixture.ledger.leaf(fixture.ledger.head().size() - 1).publicPart());
     }
 
-    private static List<String> found(UnaryOperator<String> lie) {
-        Conformance judge = new Conformance(office.node.models()::byHash);
-        List<Finding> found = new ArrayList<>();
-        for (Leaf leaf : office.ledger.leaves(0, office.ledger.head().size())) {
-            found.addAll(judge.read(
+    private static List<String> conformanceFindings(UnaryOperator<String> tamper) {
+        LedgerConformance checker = new LedgerConformance(fixture.node.models()::findByHash);
+        List<CheckerFinding> found = new ArrayList<>();
+        for (Leaf leaf : fixture.ledger.leaves(0, fixture.ledger.head().size())) {
+            found.addAll(checker.read(
                     leaf.index(),
-                    lie.apply(new String(leaf.publicPart(), UTF_8)).getBytes(UTF_8)));
+                    tamper.apply(new String(leaf.publicPart(), UTF_8)).getBytes(UTF_8)));
         }
         return found.stream().map(one -> one.code() + " " + one.element()).toList();
     }
 
     @Test
-    void aSecondDefectsNoticeWaitsForTheAnswerToTheFirst() {
-        String number = office.file("claim");
-        office.complete(AMR_LI, number, "papers");
-        office.refused("case.second-notice", () -> office.complete(AMR_WANG, number, "figures"));
-        office.refused(
+    void secondCorrectionNoticeWaitsForTheAnswerToTheFirst() {
+        String number = fixture.submit("claim");
+        fixture.complete(AMR_LI, number, "papers");
+        fixture.assertRejected("case.second-notice", () -> fixture.complete(AMR_WANG, number, "figures"));
+        fixture.assertRejected(
                 "case.second-notice",
-                () -> Acting.as(
+                () -> ActorContext.runAs(
                         ADMIN,
-                        () -> runtime.createProcessInstanceModification(office.instance(number))
+                        () -> runtime.createProcessInstanceModification(fixture.instance(number))
                                 .cancelAllForActivity("mend")
                                 .startBeforeActivity("tell")
                                 .execute(true, true)));
 
-        office.complete(FOUNDER, number, "mend");
-        office.complete(AMR_WANG, number, "figures");
-        assertThat(office.steps(number, "defects-notice"))
+        fixture.complete(FOUNDER, number, "mend");
+        fixture.complete(AMR_WANG, number, "figures");
+        assertThat(fixture.steps(number, "defects-notice"))
                 .map(step -> step.details().get("round"))
                 .containsExactly(1, 2);
     }
 
     @Test
-    void ofTwoNoticesAtOneMomentOneIsGiven() {
+    void onlyOneConcurrentCorrectionNoticeSucceeds() {
         for (int round = 0; round < 4; round++) {
-            String number = office.file("claim");
-            String papers = office.task(number, "papers");
-            String figures = office.task(number, "figures");
-            assertThat(DutyOffice.race(
-                            () -> office.tasks.complete(AMR_LI, papers, Map.of()),
-                            () -> office.tasks.complete(AMR_WANG, figures, Map.of())))
-                    .map(refusal -> refusal.map(DutyOffice::code).orElse("done"))
+            String number = fixture.submit("claim");
+            String papers = fixture.task(number, "papers");
+            String figures = fixture.task(number, "figures");
+            assertThat(OrganisationFixture.race(
+                            () -> fixture.tasks.complete(AMR_LI, papers, Map.of()),
+                            () -> fixture.tasks.complete(AMR_WANG, figures, Map.of())))
+                    .map(rejection -> rejection.map(OrganisationFixture::errorCode).orElse("done"))
                     .containsExactlyInAnyOrder("done", "case.second-notice");
         }
     }
 
     @Test
-    void aDutyThatWouldBindNobodyIsNotDeployed() {
-        String mistaken = DutyOffice.BPMN
+    void ineffectiveSeparationRuleIsNotDeployed() {
+        String invalid = OrganisationFixture.BPMN
                 .replace("[separateFrom=check]", "[separateFrom=chek]")
                 .replace("[separateFrom=approve]", "[separateFrom=inside]")
                 .replace("[separateFrom=outside]", "[separateFrom=fork]")
                 .replace("[defectsNotice=mend]", "[defectsNotice=papers]");
-        assertThat(findings(mistaken))
+        assertThat(deploymentFindings(invalid))
                 .containsExactly(
                         "model.separate-from approve",
                         "model.separate-from pay",

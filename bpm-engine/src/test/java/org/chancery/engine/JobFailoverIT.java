@@ -1,9 +1,9 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.Mending.OPERATOR;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.ProcessAdminFixture.OPERATOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -25,18 +25,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.Notices.Contact;
-import org.chancery.engine.Notices.Delivery;
-import org.chancery.engine.Operations.Batch;
-import org.chancery.engine.Operations.DryRun;
-import org.chancery.engine.Operations.Ground;
-import org.chancery.engine.Operations.Request;
-import org.chancery.engine.Operations.State;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.trial.TestTimers;
-import org.chancery.ledger.Entry;
+import org.chancery.engine.NotificationService.Contact;
+import org.chancery.engine.NotificationService.DeliveryStatus;
+import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ProcessAdminService.DryRun;
+import org.chancery.engine.ProcessAdminService.Reason;
+import org.chancery.engine.ProcessAdminService.Request;
+import org.chancery.engine.ProcessAdminService.State;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.TestTimers;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +47,7 @@ import org.operaton.bpm.engine.runtime.Job;
 
 /** Tests that jobs, timers, escalations, batches and mail run only on the leader, and resume after failover. */
 @Tag(Suite.CLUSTER)
-class JobFailoverIT extends OnThreeNodes {
+class JobFailoverIT extends ThreeNodeFixture {
 
     private static final String BPMN = """
             <definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL"
@@ -80,23 +80,23 @@ class JobFailoverIT extends OnThreeNodes {
             {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
     /** The number of notifications that a leader dispatches at once. */
-    private static final int A_TRIP = 16;
+    private static final int DELIVERY_BATCH_SIZE = 16;
 
     private record Blocked(int node, String caseNumber) {}
 
     private final Set<Blocked> blocked = ConcurrentHashMap.newKeySet();
     private final AtomicInteger suspended = new AtomicInteger();
-    private final CompletableFuture<Integer> inTheMiddle = new CompletableFuture<>();
-    private final TrialPost post = new TrialPost();
-    private final Actor stuck = Permit.newcomer();
-    private final Actor waiting = Permit.newcomer();
+    private final CompletableFuture<Integer> stalledNode = new CompletableFuture<>();
+    private final FakeNotificationChannels post = new FakeNotificationChannels();
+    private final Actor stuck = PermitFixture.newApplicant();
+    private final Actor waiting = PermitFixture.newApplicant();
 
     @Override
     void start(int node) {
-        Quorum quorum = Quorum.start(config(node));
+        LedgerNode ledgerNode = LedgerNode.start(config(node));
         ServiceBundle bundle = new ServiceBundle(
                 "later",
-                BareEngine.files(
+                UngatedEngineFixture.files(
                         "job.bpmn", BPMN.formatted("job", JOB),
                         "timer.bpmn", BPMN.formatted("timer", TIMER),
                         "clocked.bpmn", BPMN.formatted("clocked", CLOCKED),
@@ -104,44 +104,44 @@ class JobFailoverIT extends OnThreeNodes {
                         "plain.bpmn", BPMN.formatted("plain", "<task id=\"later\"/>"),
                         "apply.form", FORM),
                 Map.of(
-                        "work", context -> work(node, quorum.ledger(), context),
-                        "clock", context -> context.startClock(Limits.of("amr", Limits.Days.working(1)))),
-                Optional.of(new DaysOfASecond()));
+                        "work", context -> blockUntilFailover(node, ledgerNode.ledger(), context),
+                        "clock", context -> context.startClock(SlaPolicy.of("amr", SlaPolicy.Days.working(1)))),
+                Optional.of(new SecondsAsDaysCalendar()));
         EngineConfig.Database database =
-                new EngineConfig.Database.H2(folder(node).resolve("engine"));
+                new EngineConfig.Database.H2(directory(node).resolve("engine"));
         EngineConfig config = new EngineConfig(
                         "engine-" + node, database, Clock.systemUTC(), List.of(bundle), Map.of(), true)
-                .notifying(List.of(post.channel("mail")))
+                .withChannels(List.of(post.channel("mail")))
                 .withTimers(TestTimers.FAST);
-        Ledger ledger = stalling(node, quorum.ledger());
-        nodes.put(node, new Node(quorum, ShardedEngine.start(config, ledger, quorum.personKeys())));
+        Ledger ledger = stallingLedger(node, ledgerNode.ledger());
+        nodes.put(node, new Node(ledgerNode, ShardedEngine.start(config, ledger, ledgerNode.subjectKeys())));
     }
 
     /** Commits the third suspension, but withholds the result from the proposer while it remains leader. */
-    private Ledger stalling(int node, Ledger ledger) {
+    private Ledger stallingLedger(int node, Ledger ledger) {
         InvocationHandler handler = (proxy, method, args) -> {
-            Object answer;
+            Object result;
             try {
-                answer = method.invoke(ledger, args);
+                result = method.invoke(ledger, args);
             } catch (InvocationTargetException e) {
                 throw e.getCause();
             }
             if (method.getName().equals("append")
-                    && args[0] instanceof Entry entry
+                    && args[0] instanceof LedgerEntry entry
                     && new String(entry.publicPart(), StandardCharsets.UTF_8).contains("case-suspended")
                     && suspended.incrementAndGet() == 3) {
-                inTheMiddle.complete(node);
+                stalledNode.complete(node);
                 while (ledger.writableTerm().equals(Optional.of(args[1]))) {
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
                 }
             }
-            return answer;
+            return result;
         };
         return (Ledger) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Ledger.class}, handler);
     }
 
     /** Completes only on a node that outlives another, regardless of earlier elections or machine speed. */
-    private void work(int node, Ledger ledger, Work.Context context) {
+    private void blockUntilFailover(int node, Ledger ledger, ServiceTaskHandler.Context context) {
         Optional<Long> term = ledger.writableTerm();
         Blocked here = new Blocked(node, context.caseNumber());
         blocked.add(here);
@@ -155,88 +155,88 @@ class JobFailoverIT extends OnThreeNodes {
         } finally {
             blocked.remove(here);
         }
-        context.set("node", node);
-        context.set("serial", context.registers().next("effects"));
+        context.setVariable("node", node);
+        context.setVariable("serial", context.registers().next("effects"));
     }
 
     @Test
-    void aLockedJobATimerAnEscalationAndNoticesTakeEffectOnceUnderTheNextLeader() throws Exception {
-        String toldBefore = late("ash");
-        holdUpTheMail();
-        String job = Moving.file(engine(1), FOUNDER, "job", Map.of("company", "oak"));
-        holderOf(job);
+    void jobsTimersEscalationsAndNotificationsRunOnceAfterFailover() throws Exception {
+        String escalatedBefore = submitExpiringCase("ash");
+        blockMailChannel();
+        String job = RelocationServiceFixture.submit(engine(1), FOUNDER, "job", Map.of("company", "oak"));
+        awaitJobOwner(job);
         await(
                 "each node knows of a lock that outlasts our patience",
                 () -> nodes.keySet().stream().allMatch(this::hasLongLock));
         awaitOneExecutor();
-        awaitEscalated(toldBefore);
-        String timer = Moving.file(engine(1), FOUNDER, "timer", Map.of("company", "elm"));
-        String dueMeanwhile = late("yew");
+        awaitEscalated(escalatedBefore);
+        String timer = RelocationServiceFixture.submit(engine(1), FOUNDER, "timer", Map.of("company", "elm"));
+        String dueMeanwhile = submitExpiringCase("yew");
 
-        nodes.remove(holderOf(job)).die();
+        nodes.remove(awaitJobOwner(job)).crash();
 
         await(
                 "no job is left",
                 () -> nodes.keySet().stream()
                         .allMatch(node ->
-                                engine(node).catchUp(PATIENCE) && jobs(node).isEmpty()));
+                                engine(node).catchUp(TIMEOUT) && jobs(node).isEmpty()));
         awaitOneExecutor();
-        awaitEscalated(late("fir")); // shows that the new leader has scanned; the most overdue cases come first
-        whatWaitedLeavesOnceAndWhatMayHaveLeftNeverAgain();
+        awaitEscalated(submitExpiringCase("fir")); // shows that the new leader has scanned; the most overdue cases come first
+        assertMailSentAtMostOnce();
         for (int node : nodes.keySet()) {
             ShardedEngine engine = engine(node);
             for (String number : List.of(job, timer)) {
-                assertThat(engine.cases().trail(AUDITOR, number))
+                assertThat(engine.cases().auditTrail(AUDITOR, number))
                         .filteredOn(step -> Set.of("passed", "completed").contains(step.transition()))
-                        .map(Cases.Step::element)
+                        .map(CaseService.Step::element)
                         .containsOnlyOnce("later");
-                assertThat(((Number) Moving.variable(engine, number, "node")).intValue())
+                assertThat(((Number) RelocationServiceFixture.variable(engine, number, "node")).intValue())
                         .isIn(nodes.keySet());
             }
-            assertThat(Stream.of(job, timer).map(number -> Moving.variable(engine, number, "serial")))
+            assertThat(Stream.of(job, timer).map(number -> RelocationServiceFixture.variable(engine, number, "serial")))
                     .containsExactlyInAnyOrder(1L, 2L);
-            assertThat(Stream.of(toldBefore, dueMeanwhile))
+            assertThat(Stream.of(escalatedBefore, dueMeanwhile))
                     .allSatisfy(
                             number -> assertThat(escalations(engine, number)).containsExactly("PROMISED", "STATUTORY"));
-            LicenceNode.agrees(engine);
+            LicenceNodeFixture.assertMatchesLedger(engine);
         }
     }
 
     @Test
-    void aBatchGoesOnUnderTheNextLeaderAndDoesEachItemOnce() throws Exception {
-        List<String> numbers = Stream.generate(() -> Moving.file(engine(1), FOUNDER, "wait", Map.of("company", "ash")))
+    void batchProcessesEachItemOnceAcrossAFailover() throws Exception {
+        List<String> numbers = Stream.generate(() -> RelocationServiceFixture.submit(engine(1), FOUNDER, "wait", Map.of("company", "ash")))
                 .limit(8)
                 .toList();
         catchUp();
-        Operations standby = standbys().getFirst().workplace().operations();
-        DryRun shown = standby.dryRun(OPERATOR, Request.suspension("wait", 1, true));
+        ProcessAdminService standby = standbys().getFirst().backOffice().processAdmin();
+        DryRun preview = standby.dryRun(OPERATOR, Request.suspension("wait", 1, true));
         String id = UUID.randomUUID().toString();
-        Moving.PATIENT.act(() -> standby.order(OPERATOR, id, shown, Ground.MAINTENANCE));
+        RelocationServiceFixture.RETRY.run(() -> standby.submitBatch(OPERATOR, id, preview, Reason.MAINTENANCE));
 
-        nodes.remove(inTheMiddle.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).die();
+        nodes.remove(stalledNode.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).crash();
         for (int node : nodes.keySet()) {
-            Operations operations = engine(node).workplace().operations();
+            ProcessAdminService operations = engine(node).backOffice().processAdmin();
             await(
                     "the batch is finished",
                     () -> operations
-                            .batch(OPERATOR, id)
+                            .findBatch(OPERATOR, id)
                             .filter(batch -> batch.state() == State.FINISHED)
                             .isPresent());
-            assertThat(operations.batch(OPERATOR, id).orElseThrow())
+            assertThat(operations.findBatch(OPERATOR, id).orElseThrow())
                     .extracting(Batch::done, Batch::failed)
                     .containsExactly(8L, 0L);
             for (String number : numbers) {
-                assertThat(Moving.steps(engine(node), number, "case-suspended"))
-                        .extracting(Cases.Step::actor)
+                assertThat(RelocationServiceFixture.steps(engine(node), number, "case-suspended"))
+                        .extracting(CaseService.Step::actor)
                         .containsExactly(OPERATOR.personId());
             }
-            LicenceNode.agrees(engine(node));
+            LicenceNodeFixture.assertMatchesLedger(engine(node));
         }
     }
 
     /** Submits a case whose time limits expire in one second. */
-    private String late(String company) {
-        return Moving.file(engine(nodes.keySet().iterator().next()), FOUNDER, "clocked", Map.of("company", company));
+    private String submitExpiringCase(String company) {
+        return RelocationServiceFixture.submit(engine(nodes.keySet().iterator().next()), FOUNDER, "clocked", Map.of("company", company));
     }
 
     private void awaitEscalated(String number) throws InterruptedException {
@@ -244,70 +244,70 @@ class JobFailoverIT extends OnThreeNodes {
                 "each node knows that it is late",
                 () -> nodes.keySet().stream()
                         .map(this::engine)
-                        .allMatch(engine -> engine.catchUp(PATIENCE)
+                        .allMatch(engine -> engine.catchUp(TIMEOUT)
                                 && !escalations(engine, number).isEmpty()));
     }
 
     private static List<Object> escalations(Engine engine, String number) {
-        return engine.cases().trail(AUDITOR, number).stream()
+        return engine.cases().auditTrail(AUDITOR, number).stream()
                 .filter(step -> step.transition().equals("clock-escalated"))
                 .map(step -> step.details().get("limit"))
                 .toList();
     }
 
     @AfterEach
-    void letGo() {
+    void closeChannel() {
         post.close();
     }
 
     /** Blocks the channel on one notification, and queues more than one batch behind it. */
-    private void holdUpTheMail() throws InterruptedException {
-        reach(stuck, "stuck");
-        reach(waiting, "waiting");
-        Moving.file(engine(1), stuck, "plain", Map.of("company", "birch"));
-        await("a trip that hangs", () -> mails(stuck).containsValue(Delivery.UNCONFIRMED));
-        for (int filed = 0; filed <= A_TRIP; filed++) {
-            Moving.file(engine(1), waiting, "plain", Map.of("company", "fir " + filed));
+    private void blockMailChannel() throws InterruptedException {
+        registerContact(stuck, "stuck");
+        registerContact(waiting, "waiting");
+        RelocationServiceFixture.submit(engine(1), stuck, "plain", Map.of("company", "birch"));
+        await("a trip that hangs", () -> deliveryStatuses(stuck).containsValue(DeliveryStatus.UNCONFIRMED));
+        for (int submitted = 0; submitted <= DELIVERY_BATCH_SIZE; submitted++) {
+            RelocationServiceFixture.submit(engine(1), waiting, "plain", Map.of("company", "fir " + submitted));
         }
     }
 
     /** An extra election on a slow machine can lose one batch, whose notifications are marked unconfirmed. */
-    private void whatWaitedLeavesOnceAndWhatMayHaveLeftNeverAgain() throws InterruptedException {
-        await("all are taken", () -> !mails(waiting).containsValue(Delivery.WAITING));
-        await("some have left", () -> mails(waiting).containsValue(Delivery.SENT));
-        assertThat(mails(waiting)).hasSize(A_TRIP + 1).doesNotContainValue(Delivery.NOT_SENT);
-        assertThat(mails(stuck).values()).containsExactly(Delivery.UNCONFIRMED);
+    private void assertMailSentAtMostOnce() throws InterruptedException {
+        await("all are taken", () -> !deliveryStatuses(waiting).containsValue(DeliveryStatus.WAITING));
+        await("some have left", () -> deliveryStatuses(waiting).containsValue(DeliveryStatus.SENT));
+        assertThat(deliveryStatuses(waiting)).hasSize(DELIVERY_BATCH_SIZE + 1).doesNotContainValue(DeliveryStatus.NOT_SENT);
+        assertThat(deliveryStatuses(stuck).values()).containsExactly(DeliveryStatus.UNCONFIRMED);
         for (Actor applicant : List.of(stuck, waiting)) {
-            mails(applicant)
+            deliveryStatuses(applicant)
                     .forEach((number, state) ->
-                            assertThat(post.handed(number)).hasSizeBetween(state == Delivery.SENT ? 1 : 0, 1));
+                            assertThat(post.sentMessages(number)).hasSizeBetween(state == DeliveryStatus.SENT ? 1 : 0, 1));
         }
     }
 
     /** Registers through a standby. The applicant's first case ends at once, so no mail is sent for it. */
-    private void reach(Actor applicant, String name) throws InterruptedException {
+    private void registerContact(Actor applicant, String name) throws InterruptedException {
         Engine standby = standbys().getFirst();
-        Moving.file(standby, applicant, "plain", Map.of("company", name));
+        RelocationServiceFixture.submit(standby, applicant, "plain", Map.of("company", name));
         Contact contact = new Contact("mail", name + "@example.org", "en");
-        Moving.PATIENT.act(() -> post.reach(standby.workplace().notices(), applicant, contact));
+        RelocationServiceFixture.RETRY.run(() -> post.registerContact(standby.backOffice().notifications(), applicant, contact));
     }
 
     /** Returns the mail delivery status by case number. */
-    private Map<String, Delivery> mails(Actor applicant) {
-        return nodes.values().iterator().next().engine().workplace().notices().list(applicant, Notices.MOST).stream()
-                .filter(notice -> !notice.deliveries().isEmpty())
+    private Map<String, DeliveryStatus> deliveryStatuses(Actor applicant) {
+        return nodes.values().iterator().next().engine().backOffice().notifications().list(applicant, NotificationService.MAX_RESULTS).stream()
+                .filter(notification -> !notification.deliveries().isEmpty())
                 .collect(Collectors.toMap(
-                        Notices.Notice::caseNumber,
-                        notice -> notice.deliveries().get("mail")));
+                        NotificationService.CaseNotification::caseNumber,
+                        notification -> notification.deliveries().get("mail")));
     }
 
     /** Waits until this case's job is blocked on the leader, and returns that node. */
-    private int holderOf(String number) throws InterruptedException {
+    private int awaitJobOwner(String number) throws InterruptedException {
         List<Integer> found = new ArrayList<>();
         await(
                 "the leader is at the job",
                 () -> found.addAll(nodes.keySet().stream()
-                        .filter(node -> leads(node) && blocked.contains(new Blocked(node, number)))
+                        .filter(node -> isLeader(node) && blocked.contains(new Blocked(node, number)))
                         .toList()));
         return found.getFirst();
     }
@@ -317,12 +317,12 @@ class JobFailoverIT extends OnThreeNodes {
             List<Integer> running = nodes.keySet().stream()
                     .filter(node -> operaton(node).getJobExecutor().isActive())
                     .toList();
-            return running.size() == 1 && leads(running.getFirst());
+            return running.size() == 1 && isLeader(running.getFirst());
         });
     }
 
     private boolean hasLongLock(int node) {
-        Date late = Date.from(Instant.now().plus(PATIENCE.multipliedBy(2)));
+        Date late = Date.from(Instant.now().plus(TIMEOUT.multipliedBy(2)));
         return jobs(node).stream()
                 .map(job -> ((JobEntity) job).getLockExpirationTime())
                 .anyMatch(expiry -> expiry != null && expiry.after(late));
@@ -332,12 +332,12 @@ class JobFailoverIT extends OnThreeNodes {
         return operaton(node).getManagementService().createJobQuery().list();
     }
 
-    private boolean leads(int node) {
-        return engine(node).availability() == Availability.OPEN;
+    private boolean isLeader(int node) {
+        return engine(node).availability() == EngineAvailability.OPEN;
     }
 
     private ProcessEngineConfigurationImpl operaton(int node) {
-        EngineNode main = (EngineNode) engine(node).shards().engine(Shards.MAIN);
+        EngineNode main = (EngineNode) engine(node).shards().engine(ShardRegistry.MAIN);
         return (ProcessEngineConfigurationImpl) main.processEngine().getProcessEngineConfiguration();
     }
 

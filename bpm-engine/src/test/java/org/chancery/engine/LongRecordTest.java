@@ -1,21 +1,21 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.trial.InMemoryLedger;
-import org.chancery.engine.trial.KeysInMemory;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,28 +49,28 @@ class LongRecordTest {
               {"type":"textfield","key":"about","properties":{"privacy":"public","title":"true"}}]}""";
 
     @Test
-    void itsStatusIsToldAndRevokes(@TempDir Path folder) {
+    void statusStaysPublicAndRevokesReceipts(@TempDir Path directory) {
         InMemoryLedger ledger = new InMemoryLedger();
         ServiceBundle bundle = new ServiceBundle(
                 "census",
-                BareEngine.files("census.bpmn", BPMN, "apply.form", APPLY),
-                Map.of("take", context -> context.status(Cases.Status.OPEN), "visit", context -> {}));
+                UngatedEngineFixture.files("census.bpmn", BPMN, "apply.form", APPLY),
+                Map.of("take", context -> context.setStatus(CaseService.Status.OPEN), "visit", context -> {}));
         EngineConfig config = new EngineConfig(
-                "engine-1", TrialDatabase.in(folder), Clock.systemUTC(), List.of(bundle), Map.of(), false);
-        try (Engine engine = EngineNode.start(config, ledger, new KeysInMemory())) {
+                "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false);
+        try (Engine engine = EngineNode.start(config, ledger, new InMemorySubjectKeyStore())) {
             String number = engine.cases().start(FOUNDER, "census", Map.of("about", "县"), "key");
-            long filed = engine.cases().trail(FOUNDER, number).getFirst().leaf();
+            long submitted = engine.cases().auditTrail(FOUNDER, number).getFirst().leaf();
             engine.tasks()
                     .complete(AMR_LI, engine.tasks().inbox(AMR_LI).getFirst().id(), Map.of("about", "县"));
-            Receipt latest = engine.cases().latestStatus(filed).orElseThrow();
+            Receipt latest = engine.cases().latestStatus(submitted).orElseThrow();
             assertThat(latest.text()).contains("\"transitionsHash\"").doesNotContain("\"visit\"");
             ReceiptVerifier verifier = new ReceiptVerifier(List.of(ledger.logKey()));
-            Verdict.Valid later = (Verdict.Valid) verifier.verify(utf8(latest));
-            assertThat(verifier.verify(utf8(engine.ledger().receipt(filed)), List.of(later)))
+            ReceiptVerdict.Valid later = (ReceiptVerdict.Valid) verifier.verify(utf8(latest));
+            assertThat(verifier.verify(utf8(engine.ledger().receipt(submitted)), List.of(later)))
                     .isInstanceOfSatisfying(
-                            Verdict.Revoked.class,
+                            ReceiptVerdict.Revoked.class,
                             revoked -> assertThat(revoked.status()).isEqualTo("GRANTED"));
-            assertThat(engine.cases().trail(FOUNDER, number))
+            assertThat(engine.cases().auditTrail(FOUNDER, number))
                     .as("each step once")
                     .filteredOn(step -> step.transition().equals("status"))
                     .hasSize(2);

@@ -1,10 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.LicenceNode.agrees;
-import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
+import static org.chancery.engine.LicenceNodeFixture.submit;
+import static org.chancery.engine.LicenceNodeFixture.task;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Arrays;
-import org.chancery.engine.h2.H2Folder;
+import org.chancery.engine.h2.H2Directory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,94 +22,94 @@ import org.junit.jupiter.api.io.TempDir;
 class LostDatabaseTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private LicenceNode node;
+    private LicenceNodeFixture node;
 
     @BeforeEach
-    void overALedgerInMemory() {
-        node = new LicenceNode(folder);
+    void setUp() {
+        node = new LicenceNodeFixture(directory);
     }
 
     @Test
-    void aDeletedDatabaseIsRebuilt() throws Exception {
+    void deletedDatabaseIsRebuilt() throws Exception {
         String number;
         try (Engine engine = node.start()) {
-            number = apply(engine, "a");
+            number = submit(engine, "a");
         }
         node.loseDatabase();
         try (Engine engine = node.start()) {
             assertThat(engine.cases().view(FOUNDER, number).summary().title()).isEqualTo("天山乳业");
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
     @Test
-    void aDamagedDatabaseIsMovedAsideAndRebuilt() throws Exception {
+    void damagedDatabaseIsMovedAsideAndRebuilt() throws Exception {
         String number;
         try (Engine engine = node.start()) {
-            number = apply(engine, "a");
+            number = submit(engine, "a");
         }
-        byte[] bytes = Files.readAllBytes(node.database());
+        byte[] bytes = Files.readAllBytes(node.databaseFile());
         Arrays.fill(bytes, 0, bytes.length, (byte) 0x5A);
-        Files.write(node.database(), bytes);
+        Files.write(node.databaseFile(), bytes);
         try (Engine engine = node.start()) {
             assertThat(engine.cases().view(FOUNDER, number).summary().number()).isEqualTo(number);
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString())).anyMatch(name -> name.startsWith("damaged-"));
         }
     }
 
     @Test
-    void anOlderDatabaseIsBroughtToTheHead() throws Exception {
-        Path older = folder.resolve("older");
+    void olderDatabaseIsBroughtToTheHead() throws Exception {
+        Path older = directory.resolve("older");
         String number;
         try (Engine engine = node.start()) {
-            apply(engine, "a");
+            submit(engine, "a");
         }
-        Files.copy(node.database(), older);
+        Files.copy(node.databaseFile(), older);
         try (Engine engine = node.start()) {
-            number = apply(engine, "b");
+            number = submit(engine, "b");
         }
-        Files.move(older, node.database(), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(older, node.databaseFile(), StandardCopyOption.REPLACE_EXISTING);
         try (Engine engine = node.start()) {
             assertThat(engine.cases().view(FOUNDER, number).summary().number()).isEqualTo(number);
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
     /** Reproduces H2 after a kill: a transaction is in only some tables, but its leaf is marked as applied. */
     @Test
-    void aDatabaseThatWasNotClosedInPeaceIsRebuilt() throws Exception {
+    void databaseIsRebuiltAfterAnUncleanShutdown() throws Exception {
         String number;
         try (Engine engine = node.start()) {
-            number = apply(engine, "a");
+            number = submit(engine, "a");
         }
-        Files.delete(folder.resolve("closed"));
-        try (Connection torn = DriverManager.getConnection(new H2Folder(folder).url(), "sa", "");
+        Files.delete(directory.resolve("closed"));
+        try (Connection torn = DriverManager.getConnection(new H2Directory(directory).url(), "sa", "");
                 Statement statement = torn.createStatement()) {
             assertThat(statement.executeUpdate("delete from ACT_RU_IDENTITYLINK"))
                     .isPositive();
             assertThat(statement.executeUpdate("delete from ACT_RU_TASK")).isPositive();
         }
-        assertThat(EngineNode.auditStopped(new EngineConfig.Database.H2(folder), node.ledger, node.keys))
-                .isInstanceOfSatisfying(StoppedAudit.Compared.class, compared -> {
-                    assertThat(compared.closed()).isFalse();
+        assertThat(EngineNode.auditStopped(new EngineConfig.Database.H2(directory), node.ledger, node.keys))
+                .isInstanceOfSatisfying(OfflineAuditResult.Compared.class, compared -> {
+                    assertThat(compared.cleanShutdown()).isFalse();
                     assertThat(compared.report().differences()).isNotEmpty();
                 });
         for (int kill = 0; kill < 2; kill++) {
             try (Engine engine = node.start()) {
-                assertThat(folder.resolve("closed"))
+                assertThat(directory.resolve("closed"))
                         .as("while it may be written")
                         .doesNotExist();
                 assertThat(task(engine, number)).isNotEmpty();
-                agrees(engine);
+                assertMatchesLedger(engine);
             }
-            Files.delete(folder.resolve("closed"));
+            Files.delete(directory.resolve("closed"));
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("unclean-")))
                     .as("the newest, for whoever wants to look")
                     .hasSize(1);
@@ -117,15 +117,15 @@ class LostDatabaseTest {
     }
 
     @Test
-    void aDatabaseThatWasClosedIsTakenAsItIs() throws Exception {
+    void databaseIsReusedAfterACleanShutdown() throws Exception {
         try (Engine engine = node.start()) {
-            apply(engine, "a");
+            submit(engine, "a");
         }
-        assertThat(folder.resolve("closed")).exists();
+        assertThat(directory.resolve("closed")).exists();
         try (Engine engine = node.start()) {
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
-        try (var files = Files.list(folder)) {
+        try (var files = Files.list(directory)) {
             assertThat(files.filter(Files::isDirectory)).isEmpty();
         }
     }

@@ -2,11 +2,11 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.LicenceNode.PATIENCE;
-import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.LicenceNodeFixture.TIMEOUT;
+import static org.chancery.engine.LicenceNodeFixture.submit;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +15,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
 import java.util.Optional;
-import org.chancery.engine.h2.H2Folder;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.h2.H2Directory;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,34 +27,34 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeAuditTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private LicenceNode node;
+    private LicenceNodeFixture node;
 
     @BeforeEach
-    void overALedgerInMemory() {
-        node = new LicenceNode(folder);
+    void setUp() {
+        node = new LicenceNodeFixture(directory);
     }
 
-    private AuditReport stopped() {
-        StoppedAudit audit = EngineNode.auditStopped(node.where(), node.ledger, node.keys);
-        return ((StoppedAudit.Compared) audit).report();
+    private AuditReport auditOffline() {
+        OfflineAuditResult audit = EngineNode.auditStopped(node.databaseConfig(), node.ledger, node.keys);
+        return ((OfflineAuditResult.Compared) audit).report();
     }
 
     @Test
-    void aRowEditedByHandIsNamedOnARunningAndOnAStoppedNode() throws Exception {
+    void manuallyEditedRowIsReportedOnlineAndOffline() throws Exception {
         String number;
         try (Engine engine = node.start()) {
-            number = apply(engine, "a");
+            number = submit(engine, "a");
         }
-        try (Connection connection = TrialDatabase.connect(node.where());
+        try (Connection connection = DatabaseFixture.connect(node.databaseConfig());
                 Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate("update CH_CASE set TITLE_ = '假公司'"))
                     .isEqualTo(1);
             statement.executeUpdate("delete from ACT_RU_IDENTITYLINK");
         }
         AuditReport.Difference edited = new AuditReport.Difference("CH_CASE", number, "TITLE_", "天山乳业", "假公司");
-        AuditReport stopped = stopped();
+        AuditReport stopped = auditOffline();
         assertThat(stopped.differences()).contains(edited);
         assertThat(stopped.differences()).anySatisfy(difference -> {
             assertThat(difference.table()).isEqualTo("ACT_RU_IDENTITYLINK");
@@ -69,16 +69,16 @@ class NodeAuditTest {
 
     @Test
     @Tag(EachDatabase.H2_ONLY) // needs H2's database file
-    void aDatabaseLeftByAKilledProcessIsAuditedAsItIs() throws Exception {
-        Path left = Files.createDirectories(folder.resolve("left")).resolve("engine.mv.db");
+    void databaseLeftByAKilledProcessIsAuditedAsItIs() throws Exception {
+        Path left = Files.createDirectories(directory.resolve("left")).resolve("engine.mv.db");
         try (Engine engine = node.start()) {
-            apply(engine, "a");
+            submit(engine, "a");
             Optional<AuditReport> audited = Optional.empty();
-            long end = System.nanoTime() + PATIENCE.toNanos();
+            long end = System.nanoTime() + TIMEOUT.toNanos();
             while (audited.filter(report -> report.head() > 3).isEmpty()) {
                 assertThat(System.nanoTime()).as("time spent on copying").isLessThan(end);
                 copyWhileInUse(left);
-                audited = audited(left);
+                audited = auditCopy(left);
             }
             assertThat(audited.orElseThrow().differences()).isEmpty();
         }
@@ -86,25 +86,25 @@ class NodeAuditTest {
 
     /** Flushes all committed data, then copies the database file. */
     private void copyWhileInUse(Path copy) throws Exception {
-        try (Connection beside = DriverManager.getConnection(new H2Folder(folder).url(), "sa", "");
-                Statement statement = beside.createStatement()) {
+        try (Connection connection = DriverManager.getConnection(new H2Directory(directory).url(), "sa", "");
+                Statement statement = connection.createStatement()) {
             statement.execute("checkpoint sync");
         }
-        Files.copy(node.database(), copy, StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(node.databaseFile(), copy, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    private static boolean isWhole(AuditReport report) {
+    private static boolean isReadable(AuditReport report) {
         return report.differences().stream()
                 .noneMatch(difference -> difference.liveValue().startsWith("(cannot be read"));
     }
 
     /** Returns empty if the copy caught a page write in progress, a state that a kill never produces. */
-    private Optional<AuditReport> audited(Path copy) throws Exception {
+    private Optional<AuditReport> auditCopy(Path copy) throws Exception {
         long size = Files.size(copy);
-        StoppedAudit audit =
+        OfflineAuditResult audit =
                 EngineNode.auditStopped(new EngineConfig.Database.H2(copy.getParent()), node.ledger, node.keys);
         Optional<AuditReport> report = Optional.empty();
-        if (audit instanceof StoppedAudit.Compared compared && isWhole(compared.report())) {
+        if (audit instanceof OfflineAuditResult.Compared compared && isReadable(compared.report())) {
             report = Optional.of(compared.report());
         } else {
             System.out.println("copied again: " + audit);
@@ -114,12 +114,12 @@ class NodeAuditTest {
     }
 
     @Test
-    void anErasedPersonIsNoDifference() {
+    void erasedPersonIsNoDifference() {
         try (Engine engine = node.start()) {
-            apply(engine, "a");
+            submit(engine, "a");
             node.keys.erase(FOUNDER.personId());
             AuditReport report = engine.audit(AUDITOR);
-            assertThat(report.agrees()).isTrue();
+            assertThat(report.isConsistent()).isTrue();
             assertThat(report.erasedFields()).isPositive();
         }
     }

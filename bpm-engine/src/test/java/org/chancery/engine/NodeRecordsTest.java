@@ -1,13 +1,13 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.ANALYST;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
-import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
+import static org.chancery.engine.LicenceNodeFixture.submit;
+import static org.chancery.engine.LicenceNodeFixture.task;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,8 +18,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.gate.Digests;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.gate.RecordDigests;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,41 +30,41 @@ import org.junit.jupiter.api.io.TempDir;
 class NodeRecordsTest {
 
     /** In bytes, for the public and private parts together. */
-    private static final int LONGEST_TYPICAL = 1_024;
+    private static final int MAX_TYPICAL_BYTES = 1_024;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private LicenceNode node;
+    private LicenceNodeFixture node;
 
     @BeforeEach
-    void overALedgerInMemory() {
-        node = new LicenceNode(folder);
+    void setUp() {
+        node = new LicenceNodeFixture(directory);
     }
 
-    private int lengthOfLast() {
+    private int lastRecordSize() {
         Leaf last = node.ledger.leaf(node.ledger.head().size() - 1);
         return last.publicPart().length + last.privatePart().length;
     }
 
     @Test
-    void aCompletionNamesTheFormAndATypicalRecordIsShort() {
+    void completionNamesTheFormAndATypicalRecordIsShort() {
         try (Engine engine = node.start()) {
             String number = "";
             int claimed = Integer.MAX_VALUE;
             int completed = Integer.MAX_VALUE;
             // retry: on a cold or busy machine, a command that takes over a second records extra timestamps
-            for (int turn = 0; turn < 30 && Math.max(claimed, completed) >= LONGEST_TYPICAL; turn++) {
-                number = apply(engine, "turn " + turn);
+            for (int turn = 0; turn < 30 && Math.max(claimed, completed) >= MAX_TYPICAL_BYTES; turn++) {
+                number = submit(engine, "turn " + turn);
                 String task = task(engine, number);
                 engine.tasks().claim(AMR_LI, task);
-                claimed = Math.min(claimed, lengthOfLast());
+                claimed = Math.min(claimed, lastRecordSize());
                 engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant"));
-                completed = Math.min(completed, lengthOfLast());
+                completed = Math.min(completed, lastRecordSize());
             }
-            assertThat(claimed).isLessThan(LONGEST_TYPICAL);
-            assertThat(completed).isLessThan(LONGEST_TYPICAL);
-            assertThat(engine.cases().trail(FOUNDER, number))
+            assertThat(claimed).isLessThan(MAX_TYPICAL_BYTES);
+            assertThat(completed).isLessThan(MAX_TYPICAL_BYTES);
+            assertThat(engine.cases().auditTrail(FOUNDER, number))
                     .filteredOn(step -> step.transition().equals("completed")
                             && step.element().equals("register"))
                     .singleElement()
@@ -78,22 +78,22 @@ class NodeRecordsTest {
     void recordsNameTheFormsDeployedWithTheModelVersionOfTheirCase() {
         try (Engine engine = node.start()) {
             Map<String, Map<String, byte[]>> filesByCase = new HashMap<>();
-            filesByCase.put(apply(engine, "first"), LicenceParts.bundle().resources());
+            filesByCase.put(submit(engine, "first"), LicenceBundles.bundle().resources());
             for (String service : List.of("licence", "permit")) {
                 Map<String, byte[]> files = withChangedForms(service);
                 engine.models().deploy(ANALYST, service, files);
-                filesByCase.put(engine.cases().start(FOUNDER, service, LicenceParts.application(), service), files);
+                filesByCase.put(engine.cases().start(FOUNDER, service, LicenceBundles.application(), service), files);
             }
 
             filesByCase.forEach((number, files) -> {
                 engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
-                assertThat(engine.cases().trail(FOUNDER, number))
+                assertThat(engine.cases().auditTrail(FOUNDER, number))
                         .filteredOn(step -> step.details().containsKey("form"))
                         .extracting(
                                 step -> step.element() + " " + step.details().get("form"))
                         .containsExactly(
-                                "applied " + Digests.hash(files.get("apply.form")),
-                                "register " + Digests.hash(files.get("register.form")));
+                                "applied " + RecordDigests.hash(files.get("apply.form")),
+                                "register " + RecordDigests.hash(files.get("register.form")));
             });
         }
     }
@@ -101,7 +101,7 @@ class NodeRecordsTest {
     /** Returns the licence service's files under this process key, which also becomes each text area's description. */
     private static Map<String, byte[]> withChangedForms(String service) {
         Map<String, byte[]> files = new HashMap<>();
-        LicenceParts.bundle().resources().forEach((name, content) -> {
+        LicenceBundles.bundle().resources().forEach((name, content) -> {
             String changed = new String(content, StandardCharsets.UTF_8)
                     .replace("id=\"licence\"", "id=\"" + service + "\"")
                     .replace("\"type\":\"textarea\"", "\"type\":\"textarea\",\"description\":\"" + service + "\"");
@@ -111,11 +111,11 @@ class NodeRecordsTest {
     }
 
     @Test
-    void aStrangerCannotLinkTwoCasesOfOnePerson() throws Exception {
+    void thirdPartyCannotLinkTwoCasesOfOnePerson() throws Exception {
         try (Engine engine = node.start()) {
             long before = node.ledger.head().size();
             for (String key : List.of("a", "b")) {
-                String task = task(engine, apply(engine, key));
+                String task = task(engine, submit(engine, key));
                 engine.tasks().claim(AMR_LI, task);
                 engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant"));
             }
@@ -136,16 +136,16 @@ class NodeRecordsTest {
     }
 
     @Test
-    void aFactThatTheModelDoesNotCallPublicIsKnownToTheCaseOnly() {
-        try (Engine engine = node.start(node.keys, LicenceParts.withoutPublicFacts())) {
-            String number = apply(engine, "a");
+    void factThatTheModelDoesNotCallPublicIsKnownToTheCaseOnly() {
+        try (Engine engine = node.start(node.keys, LicenceBundles.withoutPublicFacts())) {
+            String number = submit(engine, "a");
             engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
-            String told =
+            String publicPart =
                     new String(node.ledger.leaf(node.ledger.head().size() - 1).publicPart(), StandardCharsets.UTF_8);
-            assertThat(told)
+            assertThat(publicPart)
                     .containsPattern("\"facts.verdict\":\"[-_0-9A-Za-z]{43}\"")
                     .doesNotContain("\"grant\"");
-            assertThat(engine.cases().trail(FOUNDER, number))
+            assertThat(engine.cases().auditTrail(FOUNDER, number))
                     .filteredOn(step -> step.element().equals("verdict"))
                     .singleElement()
                     .satisfies(step -> assertThat(step.details()).containsEntry("facts", Map.of("verdict", "grant")));
@@ -153,13 +153,13 @@ class NodeRecordsTest {
     }
 
     @Test
-    void aDepartmentIsToldOfWithheldFactsOnlyWhatItMayKnow() {
-        try (Engine engine = node.start(node.keys, LicenceParts.withoutPublicFactsOrResults())) {
-            String number = apply(engine, "a");
+    void departmentSeesOnlyTheWithheldFactsItMayKnow() {
+        try (Engine engine = node.start(node.keys, LicenceBundles.withoutPublicFactsOrResults())) {
+            String number = submit(engine, "a");
             engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
             // this order checks that one user's result is not cached for the next
             for (Actor actor : List.of(TAX_ZHAO, FOUNDER, TAX_ZHAO, AMR_LI, TAX_ZHAO, AUDITOR, TAX_ZHAO)) {
-                assertThat(engine.cases().trail(actor, number))
+                assertThat(engine.cases().auditTrail(actor, number))
                         .filteredOn(step -> step.element().equals("verdict"))
                         .singleElement()
                         .satisfies(step -> assertThat(step.details().getOrDefault("facts", Map.of()))

@@ -2,13 +2,13 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.LicenceNode.agrees;
-import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.LicenceNode.await;
-import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
+import static org.chancery.engine.LicenceNodeFixture.submit;
+import static org.chancery.engine.LicenceNodeFixture.await;
+import static org.chancery.engine.LicenceNodeFixture.task;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -27,7 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.chancery.engine.trial.PostgresServer;
+import org.chancery.engine.fixtures.PostgresServer;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -48,13 +48,13 @@ class PostgresCrashIT {
     private static int databases;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private LicenceNode node;
+    private LicenceNodeFixture node;
 
     @BeforeAll
     static void start() throws Exception {
-        server = PostgresServer.forgetful();
+        server = PostgresServer.withDelayedWrites();
     }
 
     @AfterAll
@@ -63,67 +63,67 @@ class PostgresCrashIT {
     }
 
     @BeforeEach
-    void anEmptyDatabase() throws Exception {
-        node = new LicenceNode(folder, database("node" + databases++));
+    void createEmptyDatabase() throws Exception {
+        node = new LicenceNodeFixture(directory, createDatabase("node" + databases++));
     }
 
-    private static EngineConfig.Database.Postgres database(String name) throws Exception {
+    private static EngineConfig.Database.Postgres createDatabase(String name) throws Exception {
         server.createDatabase(name);
-        return named(name);
+        return databaseConfig(name);
     }
 
-    private static EngineConfig.Database.Postgres named(String name) {
+    private static EngineConfig.Database.Postgres databaseConfig(String name) {
         return new EngineConfig.Database.Postgres(server.url(name), PostgresServer.USER, "");
     }
 
     /** Captures the messages logged when the database becomes available again. */
-    private static ListAppender<ILoggingEvent> listen() {
-        ListAppender<ILoggingEvent> said = new ListAppender<>();
-        said.list = new CopyOnWriteArrayList<>(); // read while the recovery thread appends
-        said.start();
-        Logger tenure = (Logger) LoggerFactory.getLogger("org.chancery.engine.replay.Tenure");
-        tenure.setLevel(Level.INFO);
-        tenure.addAppender(said);
-        return said;
+    private static ListAppender<ILoggingEvent> captureRecoveryLog() {
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        logged.list = new CopyOnWriteArrayList<>(); // read while the recovery thread appends
+        logged.start();
+        Logger logger = (Logger) LoggerFactory.getLogger("org.chancery.engine.recovery.DatabaseIdentityCheck");
+        logger.setLevel(Level.INFO);
+        logger.addAppender(logged);
+        return logged;
     }
 
     @Test
-    void whatTheServerLostIsReplayedAndWhoAsksMeanwhileIsToldInWords() throws Exception {
-        ListAppender<ILoggingEvent> said = listen();
+    void lostCommitsAreReplayedAndCallersGetAClearError() throws Exception {
+        ListAppender<ILoggingEvent> logged = captureRecoveryLog();
         try (Engine engine = node.start()) {
             List<String> acknowledged = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
-                String number = apply(engine, "before " + i);
+                String number = submit(engine, "before " + i);
                 engine.tasks().complete(AMR_LI, task(engine, number), Map.of("verdict", "grant"));
                 acknowledged.add(number);
             }
             server.kill();
-            await(engine, Availability.NO_DATABASE);
-            assertRefusedInWords(() -> engine.cases().list(AUDITOR, "", 0, 10));
-            assertRefusedInWords(() -> engine.models().services());
-            assertRefusedInWords(() -> apply(engine, "meanwhile"));
-            server.startAgain();
-            await(engine, Availability.OPEN);
+            await(engine, EngineAvailability.NO_DATABASE);
+            assertRejectedAsUnavailable(() -> engine.cases().list(AUDITOR, "", 0, 10));
+            assertRejectedAsUnavailable(() -> engine.models().services());
+            assertRejectedAsUnavailable(() -> submit(engine, "meanwhile"));
+            server.restart();
+            await(engine, EngineAvailability.OPEN);
 
-            assertThat(said.list)
+            assertThat(logged.list)
                     .extracting(ILoggingEvent::getFormattedMessage)
                     .as("the server had lost something, or this shows nothing")
                     .anyMatch(line -> line.matches("The database is back; [1-9]\\d* entries .*"));
             for (String number : acknowledged) {
                 assertThat(engine.cases().view(FOUNDER, number).tokens()).containsExactly("tax");
             }
-            assertThat(apply(engine, "before 0")).as("a retry acts once").isEqualTo(acknowledged.getFirst());
-            assertThat(apply(engine, "after")).isNotIn(acknowledged);
+            assertThat(submit(engine, "before 0")).as("a retry acts once").isEqualTo(acknowledged.getFirst());
+            assertThat(submit(engine, "after")).isNotIn(acknowledged);
             assertThat(engine.cases().list(AUDITOR, "", 0, 100)).hasSize(6);
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
-    private static void assertRefusedInWords(Runnable act) {
-        assertThatThrownBy(act::run)
+    private static void assertRejectedAsUnavailable(Runnable action) {
+        assertThatThrownBy(action::run)
                 .isInstanceOfSatisfying(
                         EngineException.class,
-                        refusal -> assertThat(refusal.code()).isIn("no-database", "not-current"));
+                        rejection -> assertThat(rejection.code()).isIn("no-database", "not-current"));
     }
 
     /**
@@ -132,7 +132,7 @@ class PostgresCrashIT {
      */
     @Test
     void underLoadNothingIsLostAndNothingHappensTwice() throws Exception {
-        ConcurrentLinkedQueue<String> filed = new ConcurrentLinkedQueue<>();
+        ConcurrentLinkedQueue<String> submitted = new ConcurrentLinkedQueue<>();
         try (Engine engine = node.start()) {
             Semaphore allowed = new Semaphore(0); // holds back half of the work for the second crash
             List<Thread> clients = new ArrayList<>();
@@ -141,7 +141,7 @@ class PostgresCrashIT {
                 clients.add(Thread.ofPlatform().start(() -> {
                     for (int i = 0; i < 15; i++) {
                         allowed.acquireUninterruptibly();
-                        filed.add(insisting(engine, name + i));
+                        submitted.add(submitWithRetry(engine, name + i));
                     }
                 }));
             }
@@ -153,36 +153,36 @@ class PostgresCrashIT {
                         alarms.addAll(engine.audit(AUDITOR).differences());
                         engine.integrity().check(Duration.ofSeconds(1));
                         alarms.addAll(engine.integrity().differences(AUDITOR));
-                    } catch (EngineException.NotCurrent away) {
+                    } catch (EngineException.NotCurrent unavailable) {
                         Thread.onSpinWait();
                     }
                 }
             }));
             for (int crash = 1; crash <= 2; crash++) {
-                int seen = filed.size();
+                int seen = submitted.size();
                 allowed.release(30);
-                LicenceNode.until("ten more filings", () -> filed.size() >= seen + 10);
+                LicenceNodeFixture.awaitCondition("ten more filings", () -> submitted.size() >= seen + 10);
                 server.kill();
-                server.startAgain();
+                server.restart();
             }
-            LicenceNode.until("all filings", () -> filed.size() == 60);
+            LicenceNodeFixture.awaitCondition("all filings", () -> submitted.size() == 60);
             busy.set(false);
             for (Thread client : clients) {
                 client.join();
             }
             assertThat(alarms).isEmpty();
-            await(engine, Availability.OPEN);
-            assertThat(filed).hasSize(60).doesNotHaveDuplicates();
+            await(engine, EngineAvailability.OPEN);
+            assertThat(submitted).hasSize(60).doesNotHaveDuplicates();
             assertThat(engine.cases().list(AUDITOR, "", 0, 100)).hasSize(60);
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
     /** Retries the same application until it succeeds, as users and API clients do. */
-    private static String insisting(Engine engine, String key) {
+    private static String submitWithRetry(Engine engine, String key) {
         while (true) {
             try {
-                return apply(engine, key);
+                return submit(engine, key);
             } catch (EngineException.NotCurrent | EngineException.UnknownOutcome e) {
                 Thread.onSpinWait(); // no back-off needed: each rejection takes time
             }
@@ -191,31 +191,31 @@ class PostgresCrashIT {
 
     /** The node crashes together with the server, so only what the server had persisted remains. */
     @Test
-    void aNodeThatStartsOnWhatACrashOrAnOlderCopyLeftHasAll() throws Exception {
+    void nodeRecoversFullyFromACrashedOrOlderDatabase() throws Exception {
         String first;
         try (Engine engine = node.start()) {
-            first = apply(engine, "a");
+            first = submit(engine, "a");
         }
-        copy(((EngineConfig.Database.Postgres) node.where()).url(), "older");
+        copy(((EngineConfig.Database.Postgres) node.databaseConfig()).url(), "older");
         String second;
         try (Engine engine = node.start()) {
-            second = apply(engine, "b");
+            second = submit(engine, "b");
             server.kill();
         }
-        server.startAgain();
+        server.restart();
         try (Engine engine = node.start()) {
             assertThat(engine.cases().view(FOUNDER, second).summary().number()).isEqualTo(second);
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
-        LicenceNode restored = new LicenceNode(node, named("older"));
+        LicenceNodeFixture restored = new LicenceNodeFixture(node, databaseConfig("older"));
         try (Engine engine = restored.start()) {
             assertThat(engine.cases().view(FOUNDER, first).summary().number()).isEqualTo(first);
             assertThat(engine.cases().view(FOUNDER, second).summary().number()).isEqualTo(second);
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
-        LicenceNode another = new LicenceNode(folder, database("another"));
+        LicenceNodeFixture another = new LicenceNodeFixture(directory, createDatabase("another"));
         another.start().close();
-        assertThatThrownBy(new LicenceNode(another, named("older"))::start).hasMessageContaining("another ledger");
+        assertThatThrownBy(new LicenceNodeFixture(another, databaseConfig("older"))::start).hasMessageContaining("another ledger");
     }
 
     private static void copy(String url, String name) throws Exception {
@@ -227,35 +227,35 @@ class PostgresCrashIT {
 
     /** Terminates a running node's lock connection, like a firewall that drops idle connections. */
     @Test
-    void oneNodeHasADatabaseForAsLongAsItLives() throws Exception {
+    void runningNodeHoldsItsDatabaseExclusively() throws Exception {
         try (Engine engine = node.start()) {
             assertThatThrownBy(node::start)
-                    .isInstanceOf(EngineConfig.Database.Unusable.class)
+                    .isInstanceOf(EngineConfig.Database.UnusableException.class)
                     .hasMessageContaining("in use by another node");
-            assertThat(EngineNode.auditStopped(node.where(), node.ledger, node.keys))
-                    .isInstanceOf(StoppedAudit.InUse.class);
-            ListAppender<ILoggingEvent> said = listen();
+            assertThat(EngineNode.auditStopped(node.databaseConfig(), node.ledger, node.keys))
+                    .isInstanceOf(OfflineAuditResult.InUse.class);
+            ListAppender<ILoggingEvent> logged = captureRecoveryLog();
             try (Connection connection = DriverManager.getConnection(server.url("postgres"), PostgresServer.USER, "");
                     Statement statement = connection.createStatement()) {
                 statement.execute("select pg_terminate_backend(pid) from pg_locks"
                         + " where locktype = 'advisory' and classid = 1128812099 and objid = 1");
             }
-            LicenceNode.until(
+            LicenceNodeFixture.awaitCondition(
                     "the lock is taken again",
-                    () -> said.list.stream()
+                    () -> logged.list.stream()
                             .anyMatch(
                                     line -> line.getFormattedMessage().startsWith("The database is back; 0 entries")));
-            await(engine, Availability.OPEN);
-            apply(engine, "after");
-            assertThatThrownBy(node::start).isInstanceOf(EngineConfig.Database.Unusable.class);
-            agrees(engine);
+            await(engine, EngineAvailability.OPEN);
+            submit(engine, "after");
+            assertThatThrownBy(node::start).isInstanceOf(EngineConfig.Database.UnusableException.class);
+            assertMatchesLedger(engine);
         }
         try (Engine engine = node.start()) {
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
-        assertThat(EngineNode.auditStopped(node.where(), node.ledger, node.keys))
+        assertThat(EngineNode.auditStopped(node.databaseConfig(), node.ledger, node.keys))
                 .isInstanceOfSatisfying(
-                        StoppedAudit.Compared.class,
-                        audit -> assertThat(audit.report().agrees()).isTrue());
+                        OfflineAuditResult.Compared.class,
+                        audit -> assertThat(audit.report().isConsistent()).isTrue());
     }
 }

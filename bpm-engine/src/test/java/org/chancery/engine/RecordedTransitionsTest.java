@@ -1,8 +1,8 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.StreamSupport;
-import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,69 +21,69 @@ import org.operaton.bpm.engine.ManagementService;
 class RecordedTransitionsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final InMemoryLedger ledger = new InMemoryLedger();
 
     @Test
-    void aTaskTakenGivenBackAndCutShortIsToldAsSuch() throws Exception {
-        try (EngineNode engine = Errand.start(folder, ledger)) {
-            JsonNode filed = recorded(() -> Errand.file(engine, "PT0S"));
-            String visit =
-                    transition(filed, "started", "decide").path("instance").asText();
-            assertThat(visit).isNotBlank();
+    void claimReleaseAndCancellationAreRecorded() throws Exception {
+        try (EngineNode engine = ErrandServiceFixture.start(directory, ledger)) {
+            JsonNode submitted = captureRecord(() -> ErrandServiceFixture.submit(engine, "PT0S"));
+            String activityInstance =
+                    transition(submitted, "started", "decide").path("instance").asText();
+            assertThat(activityInstance).isNotBlank();
             String task = engine.tasks().inbox(AMR_LI).getFirst().id();
 
-            JsonNode claim = recorded(() -> engine.tasks().claim(AMR_LI, task));
+            JsonNode claim = captureRecord(() -> engine.tasks().claim(AMR_LI, task));
             assertThat(types(claim)).containsExactly("claimed");
             assertThat(transition(claim, "claimed", "decide").path("instance").asText())
-                    .isEqualTo(visit);
-            namesTheClerk(claim, filed);
+                    .isEqualTo(activityInstance);
+            assertActorIsClerk(claim, submitted);
 
-            JsonNode release = recorded(() -> engine.tasks().release(AMR_LI, task));
+            JsonNode release = captureRecord(() -> engine.tasks().release(AMR_LI, task));
             assertThat(types(release)).containsExactly("released");
             assertThat(transition(release, "released", "decide")
                             .path("instance")
                             .asText())
-                    .isEqualTo(visit);
-            namesTheClerk(release, filed);
+                    .isEqualTo(activityInstance);
+            assertActorIsClerk(release, submitted);
             assertThat(release.at("/actor/key")).isEqualTo(claim.at("/actor/key"));
 
             engine.tasks().claim(AMR_LI, task);
             ManagementService jobs = engine.processEngine().getManagementService();
-            JsonNode late = recorded(
+            JsonNode late = captureRecord(
                     () -> jobs.executeJob(jobs.createJobQuery().singleResult().getId()));
             assertThat(types(late)).contains("cancelled", "status").doesNotContain("claimed", "released");
             assertThat(transition(late, "cancelled", "decide").path("instance").asText())
-                    .isEqualTo(visit);
+                    .isEqualTo(activityInstance);
             assertThat(transition(late, "cancelled", "decide").has("form"))
                     .as("nobody sent the form")
                     .isFalse();
             assertThat(transition(late, "status", "").at("/facts/status").asText())
                     .isEqualTo("WITHDRAWN");
             assertThat(late.has("actor")).as("the engine itself, by a timer").isFalse();
-            samePlace(late, filed);
-            namesNobody();
+            assertSameContext(late, submitted);
+            assertNoPersonalData();
         }
     }
 
-    private static void namesTheClerk(JsonNode record, JsonNode filed) {
+    private static void assertActorIsClerk(JsonNode record, JsonNode submitted) {
         assertThat(record.at("/actor/org").asText()).isEqualTo("amr");
         assertThat(record.at("/actor/key").asText())
                 .isNotBlank()
-                .isNotEqualTo(filed.at("/actor/key").asText());
-        samePlace(record, filed);
+                .isNotEqualTo(submitted.at("/actor/key").asText());
+        assertSameContext(record, submitted);
     }
 
-    private static void samePlace(JsonNode record, JsonNode filed) {
+    private static void assertSameContext(JsonNode record, JsonNode submitted) {
         assertThat(record.path("node").asText()).isEqualTo("engine-1");
-        for (String told : List.of("case", "process", "version", "model")) {
-            assertThat(record.path(told)).as(told).isEqualTo(filed.path(told));
-            assertThat(record.path(told).asText()).as(told).isNotBlank();
+        for (String field : List.of("case", "process", "version", "model")) {
+            assertThat(record.path(field)).as(field).isEqualTo(submitted.path(field));
+            assertThat(record.path(field).asText()).as(field).isNotBlank();
         }
     }
 
-    private void namesNobody() {
+    private void assertNoPersonalData() {
         String all = ledger.leaves(0, ledger.head().size()).stream()
                 .map(Leaf::publicPart)
                 .map(part -> new String(part, StandardCharsets.UTF_8))
@@ -92,9 +92,9 @@ class RecordedTransitionsTest {
     }
 
     /** Runs the action and returns the single record it appends. */
-    private JsonNode recorded(Runnable act) throws IOException {
+    private JsonNode captureRecord(Runnable action) throws IOException {
         long before = ledger.head().size();
-        act.run();
+        action.run();
         assertThat(ledger.head().size()).isEqualTo(before + 1);
         return new ObjectMapper().readTree(ledger.leaf(before).publicPart());
     }

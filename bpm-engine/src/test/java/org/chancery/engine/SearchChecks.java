@@ -1,29 +1,29 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.OFFICER;
-import static org.chancery.engine.casework.BareEngine.SECOND_OFFICER;
-import static org.chancery.engine.casework.BareEngine.TAX_ZHAO;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.SECOND_OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.TAX_ZHAO;
 
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.engine.Inboxes.Filter;
-import org.chancery.engine.casefile.CaseTable;
-import org.chancery.engine.casefile.Sql;
+import org.chancery.engine.InboxService.Filter;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.Jdbc;
 import org.junit.jupiter.api.Test;
 
 /** Tests task and case search, including visibility. */
-abstract class SearchChecks extends InboxChecks {
+abstract class SearchChecks extends AbstractInboxChecks {
 
-    SearchChecks(InboxOffice office) {
-        super(office);
+    SearchChecks(InboxNodeFixture fixture) {
+        super(fixture);
     }
 
     @Test
-    void aSearchFindsWhatTheTasksFormShowsAndNothingElse() {
-        String number = file(
+    void searchFindsWhatTheTasksFormShowsAndNothingElse() {
+        String number = submit(
                 "17",
                 "天山乳业",
                 Map.of(
@@ -33,9 +33,9 @@ abstract class SearchChecks extends InboxChecks {
                         "430102198809120125",
                         "holders",
                         List.of(Map.of("name", "阿依古丽"))));
-        file("17", "other", Map.of("address", "别处"));
-        String task = ListedPermits.task(engine(), AMR_LI, number);
-        Filter here = ALL.in("17");
+        submit("17", "other", Map.of("address", "别处"));
+        String task = InboxPermitFixture.task(engine(), AMR_LI, number);
+        Filter here = ALL.withJurisdiction("17");
         for (String typed : List.of(
                 " " + number.toLowerCase(Locale.ROOT).replace("-", " - ") + "\u200b\n",
                 " " + task + "\u00a0",
@@ -43,28 +43,28 @@ abstract class SearchChecks extends InboxChecks {
                 "示范路８８",
                 "430102 19880912 0125",
                 "阿依古丽")) {
-            assertThat(titles(AMR_LI, here.searching(typed))).as(typed).containsExactly("天山乳业");
+            assertThat(titles(AMR_LI, here.withSearch(typed))).as(typed).containsExactly("天山乳业");
         }
-        assertThat(titles(AMR_LI, here.searching("43010219880912"))).isEmpty();
+        assertThat(titles(AMR_LI, here.withSearch("43010219880912"))).isEmpty();
 
         engine().tasks().complete(AMR_LI, task, Map.of("licence", "91650100MA7WK3TX0N", "doubt", "shady"));
-        assertThat(titles(AMR_LI, here.searching(number))).isEmpty();
-        assertThat(titles(TAX_ZHAO, here.searching("9165 0100 ma7w"))).containsExactly("天山乳业");
+        assertThat(titles(AMR_LI, here.withSearch(number))).isEmpty();
+        assertThat(titles(TAX_ZHAO, here.withSearch("9165 0100 ma7w"))).containsExactly("天山乳业");
         for (String hidden : List.of("430102198809120125", "阿依古丽", "shady")) {
-            assertThat(titles(TAX_ZHAO, here.searching(hidden))).as(hidden).isEmpty();
+            assertThat(titles(TAX_ZHAO, here.withSearch(hidden))).as(hidden).isEmpty();
         }
     }
 
     private List<String> cases(Actor actor, String search) {
-        return inboxes().cases(actor, search).stream()
-                .map(Cases.Summary::number)
+        return inboxes().searchCases(actor, search).stream()
+                .map(CaseService.Summary::number)
                 .toList();
     }
 
     @Test
-    void aSearchFindsCasesThatLieElsewhereOrHaveEndedForThoseWhoMayOpenThem() {
-        String number = file("31", "博格达 Mills", Map.of("address", "友好路7号", "citizen", "110101198001010010"));
-        String task = ListedPermits.task(engine(), AMR_LI, number);
+    void searchFindsOtherAndClosedCasesForAuthorisedUsers() {
+        String number = submit("31", "博格达 Mills", Map.of("address", "友好路7号", "citizen", "110101198001010010"));
+        String task = InboxPermitFixture.task(engine(), AMR_LI, number);
         assertThat(cases(AMR_LI, "友好路7号")).containsExactly(number);
         for (String typed : List.of(number, task, "友好路7号")) {
             assertThat(cases(TAX_ZHAO, typed)).as("before it has come to them").isEmpty();
@@ -72,7 +72,7 @@ abstract class SearchChecks extends InboxChecks {
 
         engine().tasks().complete(AMR_LI, task, Map.of("licence", "91650100MA7WK3TX1R", "doubt", "forged lease"));
         assertThat(cases(AMR_LI, number)).containsExactly(number);
-        engine().tasks().complete(TAX_ZHAO, ListedPermits.task(engine(), TAX_ZHAO, number), Map.of());
+        engine().tasks().complete(TAX_ZHAO, InboxPermitFixture.task(engine(), TAX_ZHAO, number), Map.of());
 
         assertThat(engine().cases().view(AMR_LI, number).summary().ended()).isPresent();
         for (String typed : List.of(
@@ -91,8 +91,8 @@ abstract class SearchChecks extends InboxChecks {
     }
 
     @Test
-    void aCaseIsFoundByWhatItSaysNow() {
-        String number = file("32", "moved", Map.of("address", "旧街1号"));
+    void caseIsFoundByItsCurrentValues() {
+        String number = submit("32", "moved", Map.of("address", "旧街1号"));
         String root = operaton()
                 .getRuntimeService()
                 .createProcessInstanceQuery()
@@ -111,28 +111,28 @@ abstract class SearchChecks extends InboxChecks {
     }
 
     @Test
-    void whoeverWasErasedIsFoundNoMore() {
-        String erased = file("18", "erased", Map.of("citizen", CITIZEN));
-        String keyless = file("18", "keyless", Map.of("citizen", CITIZEN));
-        file("18", "kept", Map.of("citizen", CITIZEN));
-        Filter search = ALL.searching(CITIZEN.toLowerCase(Locale.ROOT));
+    void erasedPersonIsNoLongerFound() {
+        String erased = submit("18", "erased", Map.of("citizen", CITIZEN));
+        String keyless = submit("18", "keyless", Map.of("citizen", CITIZEN));
+        submit("18", "kept", Map.of("citizen", CITIZEN));
+        Filter search = ALL.withSearch(CITIZEN.toLowerCase(Locale.ROOT));
         assertThat(titles(AMR_LI, search)).containsExactly("erased", "keyless", "kept");
 
-        Erasures erasures = engine().erasures();
+        ErasureService erasures = engine().erasures();
         erasures.confirm(
-                SECOND_OFFICER, erasures.request(OFFICER, erased, citizen(erased), Erasures.Ground.COURT_ORDER, true));
+                SECOND_OFFICER, erasures.request(OFFICER, erased, citizen(erased), ErasureService.LegalBasis.COURT_ORDER, true));
         assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
 
         // A key is destroyed before its erasure is recorded.
-        erasures.request(OFFICER, keyless, citizen(keyless), Erasures.Ground.COURT_ORDER, true);
+        erasures.request(OFFICER, keyless, citizen(keyless), ErasureService.LegalBasis.COURT_ORDER, true);
         assertThat(titles(AMR_LI, search)).containsExactly("keyless", "kept");
-        office.node.keys.erase(citizen(keyless));
+        fixture.node.keys.erase(citizen(keyless));
         assertThat(titles(AMR_LI, search)).containsExactly("kept");
         erasures.confirm(SECOND_OFFICER, erasures.list(OFFICER).getFirst().id());
     }
 
     private String citizen(String number) {
-        return engine().erasures().persons(OFFICER, number).stream()
+        return engine().erasures().dataSubjects(OFFICER, number).stream()
                 .filter(person -> !person.applicant())
                 .findFirst()
                 .orElseThrow()

@@ -2,8 +2,8 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.BareEngine.ADMIN;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,53 +13,53 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.chancery.engine.casework.LicenceParts;
-import org.chancery.engine.trial.TestTimers;
+import org.chancery.engine.cases.LicenceBundles;
+import org.chancery.engine.fixtures.TestTimers;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests repair of a node with a corrupt ledger store or database while the other two keep running. */
 @Tag(Suite.FAULTS)
-class SelfHealingIT extends OnThreeNodes {
+class SelfHealingIT extends ThreeNodeFixture {
 
-    private static final String GROUND = "原因是演练中直接改动了数据库";
+    private static final String REASON = "原因是演练中直接改动了数据库";
 
     /** Several times the duration of a leadership transfer. */
-    private static final Duration CALM = Duration.ofMillis(1_500);
+    private static final Duration STABLE_PERIOD = Duration.ofMillis(1_500);
 
     @Override
     void start(int node) {
-        Quorum quorum = Quorum.start(config(node));
-        Path kept = folder(node).resolve("engine");
+        LedgerNode ledgerNode = LedgerNode.start(config(node));
+        Path dataDirectory = directory(node).resolve("engine");
         Engine engine = EngineNode.start(
                 new EngineConfig(
                                 "engine-" + node,
-                                new EngineConfig.Database.H2(kept.resolve("h2")),
+                                new EngineConfig.Database.H2(dataDirectory.resolve("h2")),
                                 Clock.systemUTC(),
-                                List.of(LicenceParts.bundle()),
-                                LicenceParts.checks(),
+                                List.of(LicenceBundles.bundle()),
+                                LicenceBundles.checks(),
                                 true)
-                        .keepingIn(kept)
+                        .withDataDirectory(dataDirectory)
                         .withTimers(TestTimers.FAST),
-                quorum.ledger(),
-                quorum.personKeys());
-        quorum.ledger().witnesses().judge(engine::judge);
-        nodes.put(node, new Node(quorum, engine));
+                ledgerNode.ledger(),
+                ledgerNode.subjectKeys());
+        ledgerNode.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        nodes.put(node, new Node(ledgerNode, engine));
     }
 
     /** Follows OPERATING: only the store is moved away, so the database and ledger state are ahead of it. */
     @Test
-    void aNodeWithADamagedStoreRefusesAndIsRebuilt() throws Exception {
+    void nodeWithADamagedStoreRejectsAndIsRebuilt() throws Exception {
         int damaged = leader();
-        String before = file(damaged, "before");
+        String before = submit(damaged, "before");
         catchUp();
         nodes.remove(damaged).stop();
-        Path store = folder(damaged).resolve("voter-" + damaged).resolve("store");
-        flipAByte(store.resolve("journal"));
-        String meanwhile = file(leader(), "meanwhile");
+        Path store = directory(damaged).resolve("voter-" + damaged).resolve("store");
+        corruptByte(store.resolve("journal"));
+        String meanwhile = submit(leader(), "meanwhile");
 
         assertThatThrownBy(() -> start(damaged))
                 .isInstanceOf(LedgerException.DamagedStore.class)
@@ -68,31 +68,31 @@ class SelfHealingIT extends OnThreeNodes {
         Files.move(store, temp.resolve("evidence"));
         start(damaged);
         Engine healed = engine(damaged);
-        assertThat(healed.cases().trail(FOUNDER, before)).isNotEmpty();
-        assertThat(healed.integrity().check(PATIENCE).agrees()).isTrue();
-        String after = file(damaged, "after");
+        assertThat(healed.cases().auditTrail(FOUNDER, before)).isNotEmpty();
+        assertThat(healed.integrity().check(TIMEOUT).isConsistent()).isTrue();
+        String after = submit(damaged, "after");
         assertThat(List.of(before, meanwhile, after))
                 .doesNotHaveDuplicates()
                 .allSatisfy(number -> assertThat(title(damaged, number)).isEqualTo("天山乳业"));
-        agree();
+        assertNodesConsistent();
     }
 
     @Test
-    void aNodeWhoseRowsDifferLeadsOnlyIfNoSoundOneCan() throws Exception {
+    void divergedNodeLeadsOnlyIfNoHealthyNodeCan() throws Exception {
         int first = leader();
         int second = first % 3 + 1;
         int third = second % 3 + 1;
-        String number = file(first, "a");
+        String number = submit(first, "a");
         catchUp();
 
-        forge(first);
-        await("it stands by", () -> engine(first).availability() == Availability.STANDBY);
-        forge(second);
+        tamper(first);
+        await("it stands by", () -> engine(first).availability() == EngineAvailability.STANDBY);
+        tamper(second);
         awaitLeading(third);
 
-        forge(third);
-        awaitCalm();
-        file(first, "b");
+        tamper(third);
+        awaitStableLeader();
+        submit(first, "b");
 
         int restored = leader() % 3 + 1;
         restore(restored);
@@ -100,43 +100,43 @@ class SelfHealingIT extends OnThreeNodes {
         restore(restored % 3 + 1);
         restore((restored + 1) % 3 + 1);
         nodes.keySet().forEach(node -> assertThat(title(node, number)).isEqualTo("天山乳业"));
-        agree();
+        assertNodesConsistent();
     }
 
     private Engine engine(int node) {
         return nodes.get(node).engine();
     }
 
-    private String file(int node, String key) {
-        return engine(node).cases().start(FOUNDER, "licence", LicenceParts.application(), key);
+    private String submit(int node, String key) {
+        return engine(node).cases().start(FOUNDER, "licence", LicenceBundles.application(), key);
     }
 
     private String title(int node, String number) {
         return engine(node).cases().view(FOUNDER, number).summary().title();
     }
 
-    private static void flipAByte(Path file) throws IOException {
+    private static void corruptByte(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
     }
 
-    private void forge(int node) throws SQLException {
-        behind(node, "update CH_CASE set TITLE_ = '假公司'");
-        assertThat(engine(node).integrity().check(PATIENCE).differing()).isOne();
+    private void tamper(int node) throws SQLException {
+        executeBypassingGate(node, "update CH_CASE set TITLE_ = '假公司'");
+        assertThat(engine(node).integrity().check(TIMEOUT).differing()).isOne();
     }
 
     private void restore(int node) {
-        assertThat(engine(node).integrity().restore(ADMIN, GROUND)).isOne();
-        assertThat(engine(node).integrity().check(PATIENCE).agrees()).isTrue();
+        assertThat(engine(node).integrity().restore(ADMIN, REASON)).isOne();
+        assertThat(engine(node).integrity().check(TIMEOUT).isConsistent()).isTrue();
     }
 
     private void awaitLeading(int node) throws InterruptedException {
-        await("the only sound node leads", () -> engine(node).availability() == Availability.OPEN);
+        await("the only sound node leads", () -> engine(node).availability() == EngineAvailability.OPEN);
     }
 
     /** Waits for a stable term. This tolerates a single election but not endless leadership transfers. */
-    private void awaitCalm() throws InterruptedException {
+    private void awaitStableLeader() throws InterruptedException {
         AtomicLong term = new AtomicLong(-1);
         AtomicLong since = new AtomicLong();
         await("the lead rests", () -> {
@@ -144,7 +144,7 @@ class SelfHealingIT extends OnThreeNodes {
             if (term.getAndSet(now) != now) {
                 since.set(System.nanoTime());
             }
-            return System.nanoTime() - since.get() > CALM.toNanos();
+            return System.nanoTime() - since.get() > STABLE_PERIOD.toNanos();
         });
     }
 }

@@ -2,17 +2,17 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.Moving.decide;
-import static org.chancery.engine.Moving.form;
-import static org.chancery.engine.Moving.variable;
-import static org.chancery.engine.MovingNode.EAST;
-import static org.chancery.engine.casework.BareEngine.ADMIN;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.ANALYST;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
-import static org.chancery.engine.casework.BareEngine.OFFICER;
-import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.RelocationServiceFixture.decide;
+import static org.chancery.engine.RelocationServiceFixture.form;
+import static org.chancery.engine.RelocationServiceFixture.variable;
+import static org.chancery.engine.ShardedNodeFixture.EAST;
+import static org.chancery.engine.cases.UngatedEngineFixture.ADMIN;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.ANALYST;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.OFFICER;
+import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -39,136 +39,136 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EachDatabase
 class ShardedEngineTest {
 
-    private static MovingNode node;
+    private static ShardedNodeFixture node;
     private static ShardedEngine engine;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        node = new MovingNode(folder);
+    static void start(@TempDir Path directory) {
+        node = new ShardedNodeFixture(directory);
         engine = node.engine();
     }
 
     @AfterAll
-    static void allIsInOrder() {
-        try (MovingNode stopping = node) {
-            stopping.isInOrder();
+    static void verifyAndClose() {
+        try (ShardedNodeFixture stopping = node) {
+            stopping.assertConsistentAndConformant();
         }
     }
 
-    private static String file(String company, String district) {
-        return Moving.file(engine, FOUNDER, "leave", form(company, district, ""));
+    private static String submit(String company, String district) {
+        return RelocationServiceFixture.submit(engine, FOUNDER, "leave", form(company, district, ""));
     }
 
-    private static void refused(Runnable act, String code) {
-        assertThatThrownBy(act::run).isInstanceOf(EngineException.class).hasMessageContaining(code);
+    private static void assertRejected(Runnable action, String code) {
+        assertThatThrownBy(action::run).isInstanceOf(EngineException.class).hasMessageContaining(code);
     }
 
     @Test
     void casesGoToTheShardOfTheirJurisdictionAndAreFoundAmongAll() {
-        List<String> filed = List.of(file("pine 1", "3101"), file("pine 2", "6501"), file("pine 3", "3102"));
+        List<String> submitted = List.of(submit("pine 1", "3101"), submit("pine 2", "6501"), submit("pine 3", "3102"));
 
-        assertThat(filed).map(engine.shards()::of).containsExactly(EAST, Shards.MAIN, EAST);
+        assertThat(submitted).map(engine.shards()::shardOf).containsExactly(EAST, ShardRegistry.MAIN, EAST);
         assertThat(node.shard(EAST).cases().list(AUDITOR, "pine", 0, 10)).hasSize(2);
         assertThat(engine.cases().list(AUDITOR, "pine", 0, 10))
-                .map(Cases.Summary::number)
-                .isEqualTo(filed.reversed());
+                .map(CaseService.Summary::number)
+                .isEqualTo(submitted.reversed());
         assertThat(engine.cases().list(AUDITOR, "pine", 1, 1))
-                .map(Cases.Summary::number)
-                .containsExactly(filed.get(1));
-        assertThat(engine.tasks().inbox(AMR_LI)).map(Tasks.Task::caseNumber).containsSubsequence(filed);
+                .map(CaseService.Summary::number)
+                .containsExactly(submitted.get(1));
+        assertThat(engine.tasks().inbox(AMR_LI)).map(UserTaskService.Task::caseNumber).containsSubsequence(submitted);
         assertThat(engine.models()
-                        .diagram(engine.cases().view(FOUNDER, filed.getFirst()).definitionId()))
+                        .diagram(engine.cases().view(FOUNDER, submitted.getFirst()).definitionId()))
                 .contains("leftMessage");
-        assertThat(engine.cases().list(STRANGER, "", 0, 10)).isEmpty();
-        refused(() -> engine.cases().view(STRANGER, filed.getFirst()), "not-found");
-        refused(() -> engine.cases().view(AUDITOR, "LEAVE-20261225-222222-NOWHERE"), "not-found");
+        assertThat(engine.cases().list(OTHER_APPLICANT, "", 0, 10)).isEmpty();
+        assertRejected(() -> engine.cases().view(OTHER_APPLICANT, submitted.getFirst()), "not-found");
+        assertRejected(() -> engine.cases().view(AUDITOR, "LEAVE-20261225-222222-NOWHERE"), "not-found");
     }
 
     @Test
-    void anInboxIsOneListOverAllShards() {
-        List<String> filed = List.of(file("larch 1", "3101"), file("larch 2", "6501"), file("larch 3", "3102"));
-        Inboxes inboxes = engine.workplace().inboxes();
-        Inboxes.Filter larch = Inboxes.Filter.of(Inboxes.Whose.UNASSIGNED).searching("larch");
+    void inboxIsOneListOverAllShards() {
+        List<String> submitted = List.of(submit("larch 1", "3101"), submit("larch 2", "6501"), submit("larch 3", "3102"));
+        InboxService inboxes = engine.backOffice().inboxes();
+        InboxService.Filter larch = InboxService.Filter.of(InboxService.Scope.UNASSIGNED).withSearch("larch");
 
-        Inboxes.Page page = inboxes.page(AMR_LI, larch, new Inboxes.Sort(Inboxes.Sort.By.TITLE, "", true), 1, 5);
+        InboxService.Page page = inboxes.page(AMR_LI, larch, new InboxService.Sort(InboxService.Sort.By.TITLE, "", true), 1, 5);
         assertThat(page.total()).isEqualTo(3);
-        assertThat(page.rows()).map(row -> row.task().caseNumber()).containsExactly(filed.get(1), filed.get(0));
-        assertThat(inboxes.next(AMR_LI, larch, ""))
+        assertThat(page.rows()).map(row -> row.task().caseNumber()).containsExactly(submitted.get(1), submitted.get(0));
+        assertThat(inboxes.claimNext(AMR_LI, larch, ""))
                 .map(next -> next.row().task().caseNumber())
-                .hasValue(filed.getFirst());
-        assertThat(inboxes.counts(AMR_LI, List.of(larch, larch.in("31")))).containsExactly(2, 1);
+                .hasValue(submitted.getFirst());
+        assertThat(inboxes.counts(AMR_LI, List.of(larch, larch.withJurisdiction("31")))).containsExactly(2, 1);
     }
 
     @Test
-    void aBatchAndTheSuspensionOfAServiceReachEveryShard() throws InterruptedException {
-        List<String> filed = List.of(file("rowan 1", "3101"), file("rowan 2", "6501"));
-        Operations operations = engine.workplace().operations();
-        int version = operations.course(ADMIN, filed.getFirst()).version();
+    void batchAndTheSuspensionOfAServiceReachEveryShard() throws InterruptedException {
+        List<String> submitted = List.of(submit("rowan 1", "3101"), submit("rowan 2", "6501"));
+        ProcessAdminService operations = engine.backOffice().processAdmin();
+        int version = operations.executionState(ADMIN, submitted.getFirst()).version();
         for (boolean suspended : List.of(true, false)) {
-            operations.suspendService(ADMIN, "leave", suspended, Operations.Ground.MAINTENANCE);
+            operations.setServiceSuspended(ADMIN, "leave", suspended, ProcessAdminService.Reason.MAINTENANCE);
             if (suspended) {
-                refused(() -> file("rowan 3", "3101"), "case.service-suspended");
+                assertRejected(() -> submit("rowan 3", "3101"), "case.service-suspended");
             }
-            Operations.DryRun shown =
-                    operations.dryRun(ADMIN, Operations.Request.suspension("leave", version, suspended));
+            ProcessAdminService.DryRun shown =
+                    operations.dryRun(ADMIN, ProcessAdminService.Request.suspension("leave", version, suspended));
             String id = UUID.randomUUID().toString();
-            operations.order(ADMIN, id, shown, Operations.Ground.MAINTENANCE);
-            LicenceNode.until(
+            operations.submitBatch(ADMIN, id, shown, ProcessAdminService.Reason.MAINTENANCE);
+            LicenceNodeFixture.awaitCondition(
                     "the batch is done",
-                    () -> operations.batch(ADMIN, id).orElseThrow().state() == Operations.State.FINISHED);
+                    () -> operations.findBatch(ADMIN, id).orElseThrow().state() == ProcessAdminService.State.FINISHED);
 
             assertThat(operations.batches(ADMIN).getFirst().done())
                     .isEqualTo(shown.items().size());
-            assertThat(filed)
-                    .allMatch(number -> operations.course(ADMIN, number).suspended() == suspended);
+            assertThat(submitted)
+                    .allMatch(number -> operations.executionState(ADMIN, number).suspended() == suspended);
         }
     }
 
     @Test
-    void aBacktestTriesTheNewestCasesOfAllShards() throws InterruptedException {
-        List<String> filed = List.of(file("birch 1", "3101"), file("birch 2", "6501"), file("birch 3", "3102"));
-        Backtests backtests = engine.workbench().backtests();
-        ModelFiles files = engine.workbench().drafts().files(AUDITOR, new Edition.Deployed("leave", 1));
+    void backtestTriesTheNewestCasesOfAllShards() throws InterruptedException {
+        List<String> submitted = List.of(submit("birch 1", "3101"), submit("birch 2", "6501"), submit("birch 3", "3102"));
+        BacktestService backtests = engine.workbench().backtests();
+        ModelFiles files = engine.workbench().drafts().files(AUDITOR, new ModelRevisionRef.DeployedVersion("leave", 1));
 
-        String run = backtests.start(AUDITOR, new Backtests.Order("leave", files, Instant.EPOCH, 3, true));
-        LicenceNode.until("it is over", () -> backtests.run(AUDITOR, run).state() != Backtests.State.RUNNING);
+        String run = backtests.start(AUDITOR, new BacktestService.Request("leave", files, Instant.EPOCH, 3, true));
+        LicenceNodeFixture.awaitCondition("it is over", () -> backtests.get(AUDITOR, run).state() != BacktestService.State.RUNNING);
 
         assertThat(backtests.cases(AUDITOR, run))
-                .allMatch(one -> one.doubt().orElseThrow().reason() == Backtests.Reason.OPEN)
-                .map(Backtests.Case::number)
-                .isEqualTo(filed.reversed());
+                .allMatch(one -> one.uncertainty().orElseThrow().reason() == BacktestService.Reason.OPEN)
+                .map(BacktestService.CaseResult::number)
+                .isEqualTo(submitted.reversed());
     }
 
     @Test
-    void noShardTakesWhatIsAnothers() {
-        refused(() -> node.shard(EAST).cases().start(FOUNDER, "leave", form("a", "65", ""), "a"), "case.other-shard");
-        refused(
-                () -> node.shard(Shards.MAIN).cases().start(FOUNDER, "leave", form("a", "31", ""), "a"),
+    void shardRejectsAnotherShardsWork() {
+        assertRejected(() -> node.shard(EAST).cases().start(FOUNDER, "leave", form("a", "65", ""), "a"), "case.other-shard");
+        assertRejected(
+                () -> node.shard(ShardRegistry.MAIN).cases().start(FOUNDER, "leave", form("a", "31", ""), "a"),
                 "case.other-shard");
     }
 
     @Test
-    void aShardThatCannotBeIsRefused() {
-        Shards shards = engine.shards();
-        refused(() -> shards.add(AUDITOR, "north", Set.of("11")), "shards.administrators-only");
-        refused(() -> shards.add(ADMIN, "../north", Set.of("11")), "shards.name,");
-        refused(() -> shards.add(ADMIN, Shards.MAIN, Set.of("11")), "shards.name-taken");
-        refused(() -> shards.add(ADMIN, EAST, Set.of("11")), "shards.name-taken");
-        refused(() -> shards.add(ADMIN, "north", Set.of()), "shards.jurisdictions");
-        refused(() -> shards.add(ADMIN, "north", Set.of("3")), "shards.overlap");
-        refused(() -> shards.add(ADMIN, "north", Set.of("3101")), "shards.overlap");
+    void invalidShardIsRejected() {
+        ShardRegistry shards = engine.shards();
+        assertRejected(() -> shards.add(AUDITOR, "north", Set.of("11")), "shards.administrators-only");
+        assertRejected(() -> shards.add(ADMIN, "../north", Set.of("11")), "shards.name,");
+        assertRejected(() -> shards.add(ADMIN, ShardRegistry.MAIN, Set.of("11")), "shards.name-taken");
+        assertRejected(() -> shards.add(ADMIN, EAST, Set.of("11")), "shards.name-taken");
+        assertRejected(() -> shards.add(ADMIN, "north", Set.of()), "shards.jurisdictions");
+        assertRejected(() -> shards.add(ADMIN, "north", Set.of("3")), "shards.overlap");
+        assertRejected(() -> shards.add(ADMIN, "north", Set.of("3101")), "shards.overlap");
         shards.add(ADMIN, EAST, Set.of("31"));
 
-        assertThat(shards.all()).map(Shards.Shard::name).containsOnlyOnce(EAST).doesNotContain("north");
+        assertThat(shards.all()).map(ShardRegistry.Shard::name).containsOnlyOnce(EAST).doesNotContain("north");
     }
 
     @Test
-    void aFilingUnderWayWhileItsJurisdictionMovesOpensOneCase() throws Exception {
-        Supplier<String> filing = () -> engine.cases().start(FOUNDER, "leave", form("willow", "5101", ""), "willow");
+    void submissionDuringAJurisdictionMoveOpensOneCase() throws Exception {
+        Supplier<String> submission = () -> engine.cases().start(FOUNDER, "leave", form("willow", "5101", ""), "willow");
         Thread founder = Thread.currentThread();
         FutureTask<Void> adding = new FutureTask<>(() -> engine.shards().add(ADMIN, "west", Set.of("51")), null);
         AtomicBoolean overtaken = new AtomicBoolean();
-        node.ledger(Shards.MAIN).beforeCommit(entry -> {
+        node.ledger(ShardRegistry.MAIN).beforeCommit(entry -> {
             if (Thread.currentThread() == founder) {
                 Thread administrator = Thread.ofPlatform().start(adding);
                 while (!adding.isDone() && administrator.getState() != Thread.State.WAITING) {
@@ -177,39 +177,39 @@ class ShardedEngineTest {
                 overtaken.set(adding.isDone());
             }
         });
-        String first = filing.get();
-        node.ledger(Shards.MAIN).beforeCommit(entry -> {});
+        String first = submission.get();
+        node.ledger(ShardRegistry.MAIN).beforeCommit(entry -> {});
         adding.get();
 
         assertThat(overtaken)
                 .as("the shard was added before the filing was recorded")
                 .isFalse();
-        assertThat(Moving.PATIENT.on(filing)).isEqualTo(first);
-        assertThat(file("willow 2", "5101")).endsWith("-WEST");
-        refused(() -> engine.cases().start(FOUNDER, "leave", form("willow", "3101", ""), "willow"), "case.key-used");
+        assertThat(RelocationServiceFixture.RETRY.call(submission)).isEqualTo(first);
+        assertThat(submit("willow 2", "5101")).endsWith("-WEST");
+        assertRejected(() -> engine.cases().start(FOUNDER, "leave", form("willow", "3101", ""), "willow"), "case.key-used");
     }
 
     /** Calls each shard directly, like two nodes that have not yet seen each other's application. */
     @Test
-    void twoApplicationsThatTwoShardsTookUnderOneKeyAreEachKnownAgain() {
-        BiFunction<Engine, String, String> filing = (asked, district) ->
-                Moving.PATIENT.on(() -> asked.cases().start(FOUNDER, "leave", form("alder", district, ""), "alder"));
-        String here = filing.apply(node.shard(Shards.MAIN), "65");
-        String there = filing.apply(node.shard(EAST), "31");
+    void applicationsWithOneKeyInTwoShardsAreEachDeduplicated() {
+        BiFunction<Engine, String, String> submission = (target, district) ->
+                RelocationServiceFixture.RETRY.call(() -> target.cases().start(FOUNDER, "leave", form("alder", district, ""), "alder"));
+        String here = submission.apply(node.shard(ShardRegistry.MAIN), "65");
+        String there = submission.apply(node.shard(EAST), "31");
 
-        assertThat(filing.apply(engine, "65")).isEqualTo(here);
-        assertThat(filing.apply(engine, "31")).isEqualTo(there);
-        refused(() -> filing.apply(engine, "3101"), "case.key-used");
+        assertThat(submission.apply(engine, "65")).isEqualTo(here);
+        assertThat(submission.apply(engine, "31")).isEqualTo(there);
+        assertRejected(() -> submission.apply(engine, "3101"), "case.key-used");
         assertThat(engine.cases().list(AUDITOR, "alder", 0, 10)).hasSize(2);
     }
 
     @Test
-    void whatIsDeployedOnceIsInForceInEveryShard() {
-        Map<String, byte[]> changed = Moving.files(Moving.BPMN.replace("\"Leave\"", "\"Leave for good\""));
-        refused(() -> node.shard(EAST).models().deploy(ANALYST, "moving", changed), "shards.deploy-in-main");
+    void deploymentIsActiveInEveryShard() {
+        Map<String, byte[]> changed = RelocationServiceFixture.files(RelocationServiceFixture.BPMN.replace("\"Leave\"", "\"Leave for good\""));
+        assertRejected(() -> node.shard(EAST).models().deploy(ANALYST, "moving", changed), "shards.deploy-in-main");
         engine.models().deploy(ANALYST, "moving", changed);
 
-        String definition = engine.cases().view(FOUNDER, file("birch", "31")).definitionId();
+        String definition = engine.cases().view(FOUNDER, submit("birch", "31")).definitionId();
 
         assertThat(engine.models().diagram(definition)).contains("Leave for good");
         assertThat(versions(node.shard(EAST))).hasSize(4).containsExactlyInAnyOrderElementsOf(versions(engine));
@@ -230,16 +230,16 @@ class ShardedEngineTest {
         "${welcome}, ${sendMessage}, 'model.message,'",
         "sender\", citizen\", model.message-field"
     })
-    void aModelThatWouldRouteOrSendWronglyIsRefused(String right, String wrong, String finding) {
-        refused(
-                () -> engine.models().deploy(ANALYST, "moving", Moving.files(Moving.BPMN.replace(right, wrong))),
+    void modelThatWouldRouteOrSendWronglyIsRejected(String right, String wrong, String finding) {
+        assertRejected(
+                () -> engine.models().deploy(ANALYST, "moving", RelocationServiceFixture.files(RelocationServiceFixture.BPMN.replace(right, wrong))),
                 finding);
     }
 
     @Test
-    void aNameIsTakenOnceAndANumberDrawnOnceInAllShards() {
+    void nameIsTakenOnceAndANumberDrawnOnceInAllShards() {
         List<String> rivals = Stream.of("31", "65", "31", "65", "31", "65")
-                .map(district -> file("oak", district))
+                .map(district -> submit("oak", district))
                 .toList();
         rivals.stream()
                 .map(number ->
@@ -252,10 +252,10 @@ class ShardedEngineTest {
     }
 
     @Test
-    void whatFailedAfterItWasReservedIsKeptForThatCase() {
-        String first = file("elm", "31");
-        String rival = file("elm", "65");
-        refused(() -> decide(engine, first, "fails"), "work-failed");
+    void reservationSurvivesAFailureOfItsCase() {
+        String first = submit("elm", "31");
+        String rival = submit("elm", "65");
+        assertRejected(() -> decide(engine, first, "fails"), "work-failed");
         decide(engine, rival, "granted");
         decide(engine, first, "granted");
 
@@ -265,69 +265,69 @@ class ShardedEngineTest {
     }
 
     @Test
-    void aNameThatWasReservedAndNeverEnteredIsFreeOnceItsCaseHasEnded() {
-        String first = file("ash", "31");
-        refused(() -> decide(engine, first, "fails"), "work-failed");
+    void nameThatWasReservedAndNeverEnteredIsFreeOnceItsCaseHasEnded() {
+        String first = submit("ash", "31");
+        assertRejected(() -> decide(engine, first, "fails"), "work-failed");
         decide(engine, first, "refused");
-        List<String> later = List.of(file("ash", "65"), file("ash", "31"));
+        List<String> later = List.of(submit("ash", "65"), submit("ash", "31"));
         later.forEach(number -> decide(engine, number, "granted"));
 
         assertThat(later).map(number -> variable(engine, number, "named")).containsExactly(true, false);
     }
 
     @Test
-    void anApplicantIsErasedShardByShard() {
+    void applicantIsErasedShardByShard() {
         Actor person = new Actor("p-leaving", "public", Set.of(Actor.Role.APPLICANT), Set.of());
-        String here = Moving.file(engine, person, "leave", form("fir", "65", ""));
-        String there = Moving.file(engine, person, "leave", form("yew", "31", ""));
-        Papers papers = engine.workplace().papers();
-        byte[] lease = PaperOffice.pdf("lease", 1_100_000);
+        String here = RelocationServiceFixture.submit(engine, person, "leave", form("fir", "65", ""));
+        String there = RelocationServiceFixture.submit(engine, person, "leave", form("yew", "31", ""));
+        DocumentService documentService = engine.backOffice().documents();
+        byte[] lease = DocumentFixture.pdf("lease", 1_100_000);
         Map<String, String> documents = Map.of(
-                here, Moving.PATIENT.attach(papers, person, here, lease, Set.of()),
-                there, Moving.PATIENT.attach(papers, person, there, lease, Set.of()));
-        Erasures erasures = engine.erasures();
-        assertThat(erasures.papers(OFFICER, here, person.personId()))
-                .map(Erasures.Paper::caseNumber)
+                here, RelocationServiceFixture.RETRY.attach(documentService, person, here, lease, Set.of()),
+                there, RelocationServiceFixture.RETRY.attach(documentService, person, there, lease, Set.of()));
+        ErasureService erasures = engine.erasures();
+        assertThat(erasures.affectedDocuments(OFFICER, here, person.personId()))
+                .map(ErasureService.AffectedDocument::caseNumber)
                 .containsExactly(here, there);
         Supplier<String> request =
-                () -> erasures.request(person, here, person.personId(), Erasures.Ground.PERSON_REQUEST, false);
+                () -> erasures.request(person, here, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
         decide(engine, here, "granted");
         assertThat(erasures.holds(person, here, person.personId()))
-                .map(Erasures.Hold::caseNumber)
+                .map(ErasureService.Hold::caseNumber)
                 .containsExactly(there);
 
         erasures.decline(person, request.get());
-        assertThat(erasures.list(person)).hasSize(2).allMatch(one -> one.state() == Erasures.State.DECLINED);
+        assertThat(erasures.list(person)).hasSize(2).allMatch(one -> one.state() == ErasureService.State.DECLINED);
 
         erasures.confirm(OFFICER, request.get());
         String waiting = erasures.list(person).getFirst().id();
-        refused(() -> erasures.confirm(OFFICER, waiting), "erasure.held");
+        assertRejected(() -> erasures.confirm(OFFICER, waiting), "erasure.held");
         assertThat(citizen(person, here)).isEmpty();
-        assertThat(citizen(person, there)).as("of the case that still runs").contains(Moving.CITIZEN);
-        refused(() -> papers.content(person, here, documents.get(here)), "paper.not-shown");
-        assertThat(papers.content(person, there, documents.get(there)).bytes()).isEqualTo(lease);
+        assertThat(citizen(person, there)).as("of the case that still runs").contains(RelocationServiceFixture.CITIZEN);
+        assertRejected(() -> documentService.content(person, here, documents.get(here)), "paper.not-shown");
+        assertThat(documentService.content(person, there, documents.get(there)).bytes()).isEqualTo(lease);
         assertThat(engine.isErased(person.personId())).isFalse();
-        refused(() -> Moving.file(engine, person, "leave", form("box", "31", "")), "person.erased");
+        assertRejected(() -> RelocationServiceFixture.submit(engine, person, "leave", form("box", "31", "")), "person.erased");
 
         decide(engine, there, "granted");
         erasures.confirm(OFFICER, waiting);
         assertThat(citizen(person, there)).isEmpty();
-        refused(() -> papers.content(person, there, documents.get(there)), "paper.not-shown");
+        assertRejected(() -> documentService.content(person, there, documents.get(there)), "paper.not-shown");
         assertThat(engine.isErased(person.personId())).isTrue();
     }
 
     @Test
-    void noErasureIsConfirmedThatMissesWhatWasFiledElsewhereSince() {
+    void erasureThatMissesANewCaseInAnotherShardIsNotConfirmed() {
         Actor person = new Actor("p-restless", "public", Set.of(Actor.Role.APPLICANT), Set.of());
-        String here = Moving.file(engine, person, "leave", form("lime", "65", ""));
+        String here = RelocationServiceFixture.submit(engine, person, "leave", form("lime", "65", ""));
         decide(engine, here, "granted");
-        String id = engine.erasures().request(person, here, person.personId(), Erasures.Ground.PERSON_REQUEST, false);
-        String there = Moving.file(engine, person, "leave", form("plum", "31", ""));
+        String id = engine.erasures().request(person, here, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, false);
+        String there = RelocationServiceFixture.submit(engine, person, "leave", form("plum", "31", ""));
 
-        refused(() -> engine.erasures().confirm(OFFICER, id), "erasure.other-shards {cases=" + there);
+        assertRejected(() -> engine.erasures().confirm(OFFICER, id), "erasure.other-shards {cases=" + there);
 
-        engine.erasures().request(OFFICER, there, person.personId(), Erasures.Ground.PERSON_REQUEST, true);
-        assertThat(engine.erasures().confirm(OFFICER, id).state()).isEqualTo(Erasures.State.ERASED);
+        engine.erasures().request(OFFICER, there, person.personId(), ErasureService.LegalBasis.PERSON_REQUEST, true);
+        assertThat(engine.erasures().confirm(OFFICER, id).state()).isEqualTo(ErasureService.State.ERASED);
     }
 
     private static Optional<String> citizen(Actor applicant, String number) {

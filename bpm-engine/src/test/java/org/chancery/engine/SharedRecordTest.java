@@ -1,10 +1,10 @@
 package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
-import static org.chancery.engine.casework.BareEngine.STRANGER;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.OTHER_APPLICANT;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.trial.InMemoryLedger;
-import org.chancery.engine.trial.KeysInMemory;
-import org.chancery.engine.trial.TrialDatabase;
-import org.chancery.ledger.CasePage;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.DatabaseFixture;
+import org.chancery.ledger.CaseProofPage;
 import org.chancery.ledger.CommittedValue;
-import org.chancery.ledger.CommittedValue.Opened;
+import org.chancery.ledger.CommittedValue.Disclosure;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -75,34 +75,34 @@ class SharedRecordTest {
             {"id":"open","components":[{"type":"number","key":"room","properties":{"privacy":"public"}}]}""";
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static final InMemoryLedger LEDGER = new InMemoryLedger();
     private static Engine engine;
-    private static String founders;
-    private static String strangers;
+    private static String founderCase;
+    private static String otherCase;
     private static long shared;
 
     @BeforeAll
-    static void openTheHearing() {
+    static void openHearing() {
         ServiceBundle bundle = new ServiceBundle(
                 "hearing",
-                BareEngine.files("hearing.bpmn", BPMN, "apply.form", APPLY, "open.form", OPEN),
+                UngatedEngineFixture.files("hearing.bpmn", BPMN, "apply.form", APPLY, "open.form", OPEN),
                 Map.of(
                         "seat",
-                        context -> context.set(
+                        context -> context.setVariable(
                                 "turn", 1 + (long) context.variable("claim").orElseThrow())));
         engine = EngineNode.start(
                 new EngineConfig(
-                        "engine-1", TrialDatabase.in(folder), Clock.systemUTC(), List.of(bundle), Map.of(), false),
+                        "engine-1", DatabaseFixture.in(directory), Clock.systemUTC(), List.of(bundle), Map.of(), false),
                 LEDGER,
-                new KeysInMemory());
-        founders = file(FOUNDER, "complaint", 1111);
-        strangers = file(STRANGER, "complaint", 2222);
-        file(FOUNDER, "hearing", 3333);
+                new InMemorySubjectKeyStore());
+        founderCase = submit(FOUNDER, "complaint", 1111);
+        otherCase = submit(OTHER_APPLICANT, "complaint", 2222);
+        submit(FOUNDER, "hearing", 3333);
         String task = engine.tasks().inbox(AMR_LI).getFirst().id();
         engine.tasks().complete(AMR_LI, task, Map.of("room", 4444));
-        shared = leaves(FOUNDER, founders).getLast();
+        shared = leaves(FOUNDER, founderCase).getLast();
     }
 
     @AfterAll
@@ -110,76 +110,76 @@ class SharedRecordTest {
         engine.close();
     }
 
-    private static String file(Actor applicant, String service, int claim) {
+    private static String submit(Actor applicant, String service, int claim) {
         return engine.cases().start(applicant, service, Map.of("about", "地块", "claim", claim), "key " + claim);
     }
 
     private static List<Long> leaves(Actor actor, String number) {
-        return engine.cases().trail(actor, number).stream()
-                .map(Cases.Step::leaf)
+        return engine.cases().auditTrail(actor, number).stream()
+                .map(CaseService.Step::leaf)
                 .distinct()
                 .toList();
     }
 
     private static List<CommittedValue> values(Receipt receipt) {
-        Verdict verdict = new ReceiptVerifier(List.of(LEDGER.logKey()))
+        ReceiptVerdict verdict = new ReceiptVerifier(List.of(LEDGER.logKey()))
                 .verify(receipt.text().getBytes(StandardCharsets.UTF_8));
-        assertThat(verdict).isInstanceOf(Verdict.Valid.class);
-        return ((Verdict.Valid) verdict).values();
+        assertThat(verdict).isInstanceOf(ReceiptVerdict.Valid.class);
+        return ((ReceiptVerdict.Valid) verdict).values();
     }
 
-    private static Set<String> shown(List<CommittedValue> values) {
+    private static Set<String> disclosedValues(List<CommittedValue> values) {
         Set<String> shown = new TreeSet<>();
-        values.forEach(value -> value.opened().map(Opened::value).ifPresent(shown::add));
+        values.forEach(value -> value.opened().map(Disclosure::value).ifPresent(shown::add));
         return shown;
     }
 
     @Test
     void twoCasesMovedInOneRecord() {
-        assertThat(leaves(STRANGER, strangers)).endsWith(shared);
-        assertThat(engine.cases().view(FOUNDER, founders).tokens()).isEmpty();
-        assertThat(engine.cases().view(STRANGER, strangers).tokens()).isEmpty();
+        assertThat(leaves(OTHER_APPLICANT, otherCase)).endsWith(shared);
+        assertThat(engine.cases().view(FOUNDER, founderCase).tokens()).isEmpty();
+        assertThat(engine.cases().view(OTHER_APPLICANT, otherCase).tokens()).isEmpty();
     }
 
     @Test
-    void aReceiptOfTheSharedRecordShowsNoValueOfEitherCase() {
+    void receiptOfTheSharedRecordShowsNoValueOfEitherCase() {
         for (Receipt receipt : List.of(
-                engine.cases().receipt(FOUNDER, founders, shared),
-                engine.cases().receipt(STRANGER, strangers, shared),
-                engine.cases().receipt(AUDITOR, founders, shared))) {
+                engine.cases().receipt(FOUNDER, founderCase, shared),
+                engine.cases().receipt(OTHER_APPLICANT, otherCase, shared),
+                engine.cases().receipt(AUDITOR, founderCase, shared))) {
             List<CommittedValue> values = values(receipt);
             assertThat(values).extracting(CommittedValue::name).contains("turn", "facts.claim");
-            assertThat(shown(values)).isEmpty();
+            assertThat(disclosedValues(values)).isEmpty();
             assertThat(receipt.text()).doesNotContain("1111", "1112", "2222", "2223", "4444");
         }
-        assertThat(shown(values(engine.cases()
-                        .receipt(FOUNDER, founders, leaves(FOUNDER, founders).getFirst()))))
+        assertThat(disclosedValues(values(engine.cases()
+                        .receipt(FOUNDER, founderCase, leaves(FOUNDER, founderCase).getFirst()))))
                 .as("what a record of the case alone commits to is shown")
                 .anyMatch(value -> value.endsWith(":1111"));
     }
 
     @Test
-    void norDoesThePageOfOneOfThem() {
-        CasePage page = engine.cases().page(FOUNDER, founders);
+    void casePageShowsNoValueOfTheSharedRecord() {
+        CaseProofPage page = engine.cases().proofPage(FOUNDER, founderCase);
         Receipt receipt = page.receipts().stream()
                 .filter(one -> one.index() == shared)
                 .findFirst()
                 .orElseThrow();
         assertThat(values(receipt)).isNotEmpty();
-        assertThat(shown(values(receipt))).isEmpty();
+        assertThat(disclosedValues(values(receipt))).isEmpty();
     }
 
     @Test
-    void theTrailOfACaseTellsItsOwnPartOfTheSharedRecord() {
-        String own = told(FOUNDER, founders);
+    void historyShowsOnlyTheCasesPartOfTheSharedRecord() {
+        String own = sharedTrailSteps(FOUNDER, founderCase);
         assertThat(own).contains("wait", "seat", "claim=1111").doesNotContain("2222", "tell", "over");
-        assertThat(told(STRANGER, strangers))
+        assertThat(sharedTrailSteps(OTHER_APPLICANT, otherCase))
                 .contains("wait", "seat", "claim=2222")
                 .doesNotContain("1111", "tell");
     }
 
-    private static String told(Actor actor, String number) {
-        return engine.cases().trail(actor, number).stream()
+    private static String sharedTrailSteps(Actor actor, String number) {
+        return engine.cases().auditTrail(actor, number).stream()
                 .filter(step -> step.leaf() == shared)
                 .toList()
                 .toString();

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import org.chancery.ledger.NodeKey;
+import org.chancery.ledger.NodeSigningKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,15 +15,15 @@ import org.junit.jupiter.api.io.TempDir;
 class SignedRecordsTest {
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private static List<String> records(LicenceNode node) {
+    private static List<String> records(LicenceNodeFixture node) {
         return node.ledger.leaves(0, node.ledger.head().size()).stream()
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .toList();
     }
 
-    private static List<String> naming(LicenceNode node) {
+    private static List<String> nodeKeyRecords(LicenceNodeFixture node) {
         return records(node).stream()
                 .filter(record -> record.contains("\"type\":\"node-key\""))
                 .toList();
@@ -31,20 +31,20 @@ class SignedRecordsTest {
 
     @Test
     void everyRecordIsSignedAndTheStateIsRebuiltFromThem() throws Exception {
-        LicenceNode node = new LicenceNode(folder);
-        NodeKey key = NodeKey.inFile(Files.createDirectories(folder.resolve("own")), "engine-1", NodeKey.Algorithm.SM2);
+        LicenceNodeFixture node = new LicenceNodeFixture(directory);
+        NodeSigningKey key = NodeSigningKey.fromFile(Files.createDirectories(directory.resolve("own")), "engine-1", NodeSigningKey.Algorithm.SM2);
         for (int starts = 0; starts < 2; starts++) {
             try (Engine engine = node.start(key)) {
-                LicenceNode.apply(engine, "application " + starts);
-                long end = System.nanoTime() + LicenceNode.PATIENCE.toNanos();
-                while (naming(node).isEmpty()) {
+                LicenceNodeFixture.submit(engine, "application " + starts);
+                long end = System.nanoTime() + LicenceNodeFixture.TIMEOUT.toNanos();
+                while (nodeKeyRecords(node).isEmpty()) {
                     assertThat(System.nanoTime()).isLessThan(end);
                     LockSupport.parkNanos(20_000_000);
                 }
-                LicenceNode.agrees(engine);
+                LicenceNodeFixture.assertMatchesLedger(engine);
             }
         }
-        assertThat(naming(node))
+        assertThat(nodeKeyRecords(node))
                 .singleElement()
                 .satisfies(record -> assertThat(record)
                         .contains("{\"key\":\"" + key.text() + "\",\"node\":\"engine-1\",\"type\":\"node-key\"}"));
@@ -55,8 +55,8 @@ class SignedRecordsTest {
         // restart without the key, since signing can be switched off again
         long signed = node.ledger.head().size();
         try (Engine engine = node.start()) {
-            LicenceNode.apply(engine, "unsigned");
-            LicenceNode.agrees(engine);
+            LicenceNodeFixture.submit(engine, "unsigned");
+            LicenceNodeFixture.assertMatchesLedger(engine);
         }
         assertThat(records(node).subList((int) signed, records(node).size()))
                 .isNotEmpty()

@@ -2,12 +2,12 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.LicenceNode.agrees;
-import static org.chancery.engine.LicenceNode.apply;
-import static org.chancery.engine.LicenceNode.await;
-import static org.chancery.engine.LicenceNode.task;
-import static org.chancery.engine.casework.BareEngine.AMR_LI;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.LicenceNodeFixture.assertMatchesLedger;
+import static org.chancery.engine.LicenceNodeFixture.submit;
+import static org.chancery.engine.LicenceNodeFixture.await;
+import static org.chancery.engine.LicenceNodeFixture.task;
+import static org.chancery.engine.cases.UngatedEngineFixture.AMR_LI;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -16,10 +16,10 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.cases.LicenceBundles;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallDiskIT {
 
     private static final long MEGABYTE = 1 << 20;
-    private static final long FLOOR = 48 * MEGABYTE;
+    private static final long MIN_FREE_BYTES = 48 * MEGABYTE;
 
     /** Below the free-space threshold, but enough for in-flight writes. */
     private static final long LEFT = 30 * MEGABYTE;
@@ -63,13 +63,13 @@ class SmallDiskIT {
     }
 
     @Test
-    void aDiskThatSomebodyFillsStopsWritesAndNothingElse() throws Exception {
-        DiskSpace space = DiskSpace.of(disk, FLOOR);
-        QuorumConfig config =
-                QuorumConfig.singleMachine("chancery.test/small", disk).watching(space);
-        try (Quorum quorum = Quorum.start(config);
-                Engine engine = start(quorum)) {
-            String number = apply(engine, "a");
+    void fullDiskStopsOnlyWrites() throws Exception {
+        DiskSpace space = DiskSpace.of(disk, MIN_FREE_BYTES);
+        LedgerNodeConfig config =
+                LedgerNodeConfig.singleMachine("chancery.test/small", disk).withDiskSpace(space);
+        try (LedgerNode ledgerNode = LedgerNode.start(config);
+                Engine engine = start(ledgerNode)) {
+            String number = submit(engine, "a");
             String task = task(engine, number);
 
             Path filler = disk.resolve("filler");
@@ -79,29 +79,29 @@ class SmallDiskIT {
                     file.write(block);
                 }
             }
-            await(engine, Availability.DISK_FULL);
+            await(engine, EngineAvailability.DISK_FULL);
             assertThatThrownBy(() -> engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant")))
                     .isInstanceOf(EngineException.DiskFull.class);
             assertThat(engine.cases().view(FOUNDER, number).summary().number()).isEqualTo(number);
             assertThat(engine.ledger().receipt(0).text()).isNotEmpty();
 
             Files.delete(filler);
-            await(engine, Availability.OPEN);
+            await(engine, EngineAvailability.OPEN);
             engine.tasks().complete(AMR_LI, task, Map.of("verdict", "grant"));
-            agrees(engine);
+            assertMatchesLedger(engine);
         }
     }
 
-    private Engine start(Quorum quorum) {
+    private Engine start(LedgerNode ledgerNode) {
         return EngineNode.start(
                 new EngineConfig(
                         "engine-1",
                         new EngineConfig.Database.H2(disk.resolve("engine/h2")),
                         Clock.systemUTC(),
-                        List.of(LicenceParts.bundle()),
-                        LicenceParts.checks(),
+                        List.of(LicenceBundles.bundle()),
+                        LicenceBundles.checks(),
                         true),
-                quorum.ledger(),
-                quorum.personKeys());
+                ledgerNode.ledger(),
+                ledgerNode.subjectKeys());
     }
 }

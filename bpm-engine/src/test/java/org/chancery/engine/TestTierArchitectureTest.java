@@ -1,7 +1,7 @@
 package org.chancery.engine;
 
-import org.chancery.engine.trial.PostgresServer;
-import org.chancery.ledger.Quorum;
+import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         TestTierRules rules =
-                TestTierRules.forModuleOf(getClass()).expensive(Quorum.class).ignoring(PostgresServer.class);
+                TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class).ignoring(PostgresServer.class);
         rules.check(3);
     }
 }

@@ -20,11 +20,11 @@ public final class ThirdPartyModels {
         return System.getProperty(PROPERTY, "").isEmpty();
     }
 
-    public static Path folder() {
-        Path folder = Path.of(isDefault() ? DEFAULT : System.getProperty(PROPERTY));
-        assertThat(folder)
+    public static Path directory() {
+        Path directory = Path.of(isDefault() ? DEFAULT : System.getProperty(PROPERTY));
+        assertThat(directory)
                 .as("folder of BPMN files; Maven unpacks the default one unless tests are skipped")
                 .isDirectory();
-        return folder;
+        return directory;
     }
 }

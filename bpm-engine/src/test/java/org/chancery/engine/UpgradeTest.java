@@ -2,7 +2,7 @@ package org.chancery.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.LicenceNode.until;
+import static org.chancery.engine.LicenceNodeFixture.awaitCondition;
 
 import java.io.File;
 import java.lang.reflect.InvocationHandler;
@@ -19,12 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
-import org.chancery.engine.trial.InMemoryLedger;
-import org.chancery.engine.trial.KeysInMemory;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.Members;
-import org.chancery.ledger.PersonKeys;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.SubjectKeyStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,71 +32,71 @@ import org.junit.jupiter.api.io.TempDir;
 @EachDatabase
 class UpgradeTest {
 
-    private static final NextRelease NEXT = new NextRelease();
-    private static final String UPGRADE = "upgrade " + NextRelease.VERSION;
+    private static final NextVersionClassLoader NEXT = new NextVersionClassLoader();
+    private static final String UPGRADE = "upgrade " + NextVersionClassLoader.VERSION;
     private static final String NEW_ROW = "insert into CH_A (ID_, TEXT_) values ('a', 'b')";
     private static final String NEW_CELLS = "update CH_CASE set A_ = 'a' where STARTED_AT_ > 0";
-    private static final String UNKNOWN = "activates version " + NextRelease.VERSION + " of the schema";
+    private static final String UNKNOWN = "activates version " + NextVersionClassLoader.VERSION + " of the schema";
 
     @TempDir
     private Path temp;
 
     private final InMemoryLedger ledger = new InMemoryLedger();
-    private final PersonKeys keys = new KeysInMemory();
-    private final Map<String, UnaryOperator<byte[]>> answerers = new ConcurrentHashMap<>();
+    private final SubjectKeyStore keys = new InMemorySubjectKeyStore();
+    private final Map<String, UnaryOperator<byte[]>> handlers = new ConcurrentHashMap<>();
 
     @Test
-    void twoReleasesAgreeWhileRollingAndTwoAdministratorsEndIt() throws Exception {
+    void twoReleasesAgreeUntilTwoAdministratorsActivateTheUpgrade() throws Exception {
         ledger.members(member(1));
         String number;
-        long filed;
-        try (ReleasedNode leader = old(1).start()) {
+        long submissionLeaf;
+        try (VersionedNode leader = currentReleaseNode(1).start()) {
             number = leader.apply("before");
-            filed = ledger.head().size() - 1;
+            submissionLeaf = ledger.head().size() - 1;
         }
-        assertThat(next(1).auditStopped()).as("what the last release left").isEmpty();
-        try (ReleasedNode leader = next(1).start()) {
-            try (ReleasedNode standby = old(2).start()) {
+        assertThat(nextReleaseNode(1).auditOffline()).as("what the last release left").isEmpty();
+        try (VersionedNode leader = nextReleaseNode(1).start()) {
+            try (VersionedNode standby = currentReleaseNode(2).start()) {
                 leader.apply("while rolling");
                 leader.write("insert into CH_COUNTER (NAME_, VALUE_, A_) values ('a', 1, null)");
                 assertThatThrownBy(() -> leader.write(NEW_ROW)).hasMessageContaining("nodes.not-upgraded");
                 assertThatThrownBy(() -> leader.write(NEW_CELLS)).hasMessageContaining("nodes.not-upgraded");
                 assertThatThrownBy(() -> leader.propose(UPGRADE)).hasMessageContainingAll("nodes.behind", "voter-2");
-                assertAgree(leader, standby);
+                assertSameState(leader, standby);
             }
-            try (ReleasedNode standby = next(2).start()) {
-                order(leader, standby);
+            try (VersionedNode standby = nextReleaseNode(2).start()) {
+                approveUpgrade(leader, standby);
                 leader.write(NEW_ROW);
                 leader.write(NEW_CELLS);
-                assertAgree(leader, standby);
-                assertThat(standby.inForceByShard()).containsExactly(NextRelease.VERSION);
-                assertThat(standby.title(number, filed)).isEqualTo("天山乳业");
+                assertSameState(leader, standby);
+                assertThat(standby.activeVersionsByShard()).containsExactly(NextVersionClassLoader.VERSION);
+                assertThat(standby.title(number, submissionLeaf)).isEqualTo("天山乳业");
             }
         }
-        assertThatThrownBy(old(3)::start).hasMessageContainingAll(UNKNOWN, "nothing is damaged or lost");
-        assertThat(next(1).deviations()).isZero();
+        assertThatThrownBy(currentReleaseNode(3)::start).hasMessageContainingAll(UNKNOWN, "nothing is damaged or lost");
+        assertThat(nextReleaseNode(1).deviations()).isZero();
     }
 
     @Test
-    void theColumnsOfANewerOperatonStayEmptyUntilTheirVersionIsInForce() throws Exception {
+    void newOperatonColumnsStayEmptyUntilActivation() throws Exception {
         String newRow = "insert into ACT_A (ID_) values ('a')";
         ledger.members(member(1));
-        old(1).start().close();
-        try (ReleasedNode leader = next(1).start()) {
+        currentReleaseNode(1).start().close();
+        try (VersionedNode leader = nextReleaseNode(1).start()) {
             String early = leader.apply("inserted while rolling");
             leader.claim(leader.apply("updated while rolling"));
             assertThat(newCellsOfTasks(1)).containsExactly(null, null);
             leader.write("update ACT_RU_TASK set A_ = 'nothing else' where REV_ > 0");
             assertThatThrownBy(() -> leader.write(newRow)).hasMessageContaining("nodes.not-upgraded");
-            try (ReleasedNode standby = old(2).start()) {
-                assertAgree(leader, standby);
+            try (VersionedNode standby = currentReleaseNode(2).start()) {
+                assertSameState(leader, standby);
             }
-            try (ReleasedNode standby = next(2).start()) {
-                order(leader, standby);
+            try (VersionedNode standby = nextReleaseNode(2).start()) {
+                approveUpgrade(leader, standby);
                 leader.claim(early);
                 leader.apply("after");
                 leader.write(newRow);
-                assertAgree(leader, standby);
+                assertSameState(leader, standby);
                 assertThat(newCellsOfTasks(2)).containsExactlyInAnyOrder(null, "updated", "inserted");
             }
         }
@@ -104,7 +104,7 @@ class UpgradeTest {
 
     private List<String> newCellsOfTasks(int node) throws SQLException {
         List<String> cells = new ArrayList<>();
-        try (Connection connection = TrialDatabase.connect(TrialDatabase.emptyIn(folder(node)));
+        try (Connection connection = DatabaseFixture.connect(DatabaseFixture.emptyIn(directory(node)));
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery("select A_ from ACT_RU_TASK")) {
             while (rows.next()) {
@@ -114,52 +114,52 @@ class UpgradeTest {
         return cells;
     }
 
-    private void order(ReleasedNode leader, ReleasedNode standby) throws InterruptedException {
-        String order = standby.propose(UPGRADE);
-        UnaryOperator<byte[]> silenced = answerers.remove("voter-2schema");
-        assertThatThrownBy(() -> leader.confirm(order, UPGRADE)).hasMessageContainingAll("nodes.behind", "voter-2");
-        answerers.put("voter-2schema", silenced);
+    private void approveUpgrade(VersionedNode leader, VersionedNode standby) throws InterruptedException {
+        String changeId = standby.propose(UPGRADE);
+        UnaryOperator<byte[]> silenced = handlers.remove("voter-2schema");
+        assertThatThrownBy(() -> leader.confirm(changeId, UPGRADE)).hasMessageContainingAll("nodes.behind", "voter-2");
+        handlers.put("voter-2schema", silenced);
         assertThat(records("schema")).isEmpty();
         assertThat(records("deployment")).hasSize(1);
-        leader.confirm(order, UPGRADE);
+        leader.confirm(changeId, UPGRADE);
         assertThat(records("schema"))
                 .singleElement()
                 .asString()
-                .contains("nodes-ordered", "schema-changed", "\"to\":" + NextRelease.VERSION);
+                .contains("nodes-ordered", "schema-changed", "\"to\":" + NextVersionClassLoader.VERSION);
         assertThatThrownBy(() -> leader.propose(UPGRADE)).hasMessageContaining("nodes.in-force");
-        until("the new model is deployed", () -> records("deployment").size() == 2);
+        awaitCondition("the new model is deployed", () -> records("deployment").size() == 2);
     }
 
     @Test
-    void aSingleNodeGoesOverAtItsStartAndWhatIsNewIsAuditedAndRepaired() throws Exception {
-        try (ReleasedNode node = old(1).start()) {
+    void singleNodeUpgradesAtStartupAndAuditsTheAdditions() throws Exception {
+        try (VersionedNode node = currentReleaseNode(1).start()) {
             node.apply("before");
         }
-        try (ReleasedNode node = next(1).start()) {
+        try (VersionedNode node = nextReleaseNode(1).start()) {
             node.write(NEW_ROW);
             node.write(NEW_CELLS);
         }
         assertThat(records("schema")).hasSize(1);
-        behindItsBack("update CH_A set TEXT_ = 'forged'; update CH_CASE set A_ = null");
-        assertThat(next(1).auditStopped()).containsExactlyInAnyOrder("CH_A.TEXT_", "CH_CASE.A_");
-        next(1).repairStopped();
-        assertThat(next(1).auditStopped()).isEmpty();
-        behindItsBack("drop table CH_A");
-        assertThat(next(1).auditStopped()).containsExactly("CH_A.*");
-        assertThatThrownBy(old(1)::start).hasMessageContaining(TrialDatabase.POSTGRES ? "a newer release" : UNKNOWN);
+        executeBypassingGate("update CH_A set TEXT_ = 'forged'; update CH_CASE set A_ = null");
+        assertThat(nextReleaseNode(1).auditOffline()).containsExactlyInAnyOrder("CH_A.TEXT_", "CH_CASE.A_");
+        nextReleaseNode(1).repairOffline();
+        assertThat(nextReleaseNode(1).auditOffline()).isEmpty();
+        executeBypassingGate("drop table CH_A");
+        assertThat(nextReleaseNode(1).auditOffline()).containsExactly("CH_A.*");
+        assertThatThrownBy(currentReleaseNode(1)::start).hasMessageContaining(DatabaseFixture.POSTGRES ? "a newer release" : UNKNOWN);
     }
 
     @Test
-    void aNewNodeBeginsWithASnapshotOfTheLastRelease() throws Exception {
+    void newNodeBeginsWithASnapshotOfTheLastRelease() throws Exception {
         ledger.members(member(1));
-        try (ReleasedNode leader = old(1).start()) {
-            while (ledger.head().size() < NodeOfThisRelease.SNAPSHOT_EACH) {
+        try (VersionedNode leader = currentReleaseNode(1).start()) {
+            while (ledger.head().size() < LoadedVersionNodeFixture.SNAPSHOT_INTERVAL) {
                 leader.apply("case " + ledger.head().size());
             }
-            until("the ledger tells of it", () -> records("business").toString().contains(StateHash.RECORDED));
-            until("it is written", () -> !snapshots(1).isEmpty());
-            try (ReleasedNode standby = next(2).start()) {
-                assertAgree(leader, standby);
+            awaitCondition("the ledger tells of it", () -> records("business").toString().contains(StateHash.TRANSITION_TYPE));
+            awaitCondition("it is written", () -> !snapshots(1).isEmpty());
+            try (VersionedNode standby = nextReleaseNode(2).start()) {
+                assertSameState(leader, standby);
                 assertThat(snapshots(2))
                         .as("the file that it fetched: one that it refuses it deletes")
                         .singleElement()
@@ -170,35 +170,35 @@ class UpgradeTest {
     }
 
     @Test
-    void aNewLedgerBeginsWithTheNewestVersion() throws Exception {
+    void newLedgerBeginsWithTheNewestVersion() throws Exception {
         ledger.members(member(1));
-        try (ReleasedNode leader = next(1).start()) {
+        try (VersionedNode leader = nextReleaseNode(1).start()) {
             leader.write(NEW_ROW);
         }
-        assertThatThrownBy(old(2)::start).hasMessageContainingAll("Leaf 0", UNKNOWN);
+        assertThatThrownBy(currentReleaseNode(2)::start).hasMessageContainingAll("Leaf 0", UNKNOWN);
     }
 
     @Test
-    void aTableOfNoVersionNeverGetsIntoARecord() throws Exception {
-        old(1).start().close();
-        behindItsBack("create table CH_A (ID_ bigint primary key)");
-        if (TrialDatabase.POSTGRES) {
-            assertThatThrownBy(old(1)::start).hasMessageContaining("its table CH_A");
+    void tableOfNoVersionNeverGetsIntoARecord() throws Exception {
+        currentReleaseNode(1).start().close();
+        executeBypassingGate("create table CH_A (ID_ bigint primary key)");
+        if (DatabaseFixture.POSTGRES) {
+            assertThatThrownBy(currentReleaseNode(1)::start).hasMessageContaining("its table CH_A");
         } else {
-            try (ReleasedNode rebuilt = old(1).start()) {
+            try (VersionedNode rebuilt = currentReleaseNode(1).start()) {
                 rebuilt.apply("after");
             }
-            assertThat(old(1).auditStopped()).isEmpty();
+            assertThat(currentReleaseNode(1).auditOffline()).isEmpty();
         }
     }
 
     /** Retries if a background task on the leader appends a leaf between the two reads. */
-    private void assertAgree(ReleasedNode one, ReleasedNode other) throws InterruptedException {
+    private void assertSameState(VersionedNode one, VersionedNode other) throws InterruptedException {
         long size;
         List<String> states;
         do {
             size = ledger.head().size();
-            states = List.of(one.agreedState(), other.agreedState());
+            states = List.of(one.verifiedStateHash(), other.verifiedStateHash());
         } while (size != ledger.head().size());
         assertThat(states.getFirst()).isEqualTo(states.getLast());
     }
@@ -211,40 +211,40 @@ class UpgradeTest {
     }
 
     private List<File> snapshots(int node) {
-        File[] files = folder(node).resolve("snapshots").toFile().listFiles((in, name) -> name.endsWith(".snapshot"));
+        File[] files = directory(node).resolve("snapshots").toFile().listFiles((in, name) -> name.endsWith(".snapshot"));
         return files == null ? List.of() : List.of(files);
     }
 
-    private void behindItsBack(String sql) throws SQLException {
-        try (Connection connection = TrialDatabase.connect(TrialDatabase.emptyIn(folder(1)));
+    private void executeBypassingGate(String sql) throws SQLException {
+        try (Connection connection = DatabaseFixture.connect(DatabaseFixture.emptyIn(directory(1)));
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
     }
 
-    private ReleasedNode old(int node) {
-        return new NodeOfThisRelease(folder(node), url(node), ledgerOf(node), keys);
+    private VersionedNode currentReleaseNode(int node) {
+        return new LoadedVersionNodeFixture(directory(node), url(node), ledgerOf(node), keys);
     }
 
-    private ReleasedNode next(int node) throws ReflectiveOperationException {
-        return NEXT.node(folder(node), url(node), ledgerOf(node), keys);
+    private VersionedNode nextReleaseNode(int node) throws ReflectiveOperationException {
+        return NEXT.createNode(directory(node), url(node), ledgerOf(node), keys);
     }
 
-    private Path folder(int node) {
+    private Path directory(int node) {
         return temp.resolve("engine-" + node);
     }
 
     private String url(int node) {
-        return TrialDatabase.emptyIn(folder(node)) instanceof EngineConfig.Database.Postgres server ? server.url() : "";
+        return DatabaseFixture.emptyIn(directory(node)) instanceof EngineConfig.Database.Postgres server ? server.url() : "";
     }
 
     /** Returns a node's view of the ledger: node 1 leads; the others read the same leaves but cannot append. */
     private Ledger ledgerOf(int node) {
-        Optional<Members> members = Optional.of(member(node));
+        Optional<ClusterMessaging> members = Optional.of(member(node));
         InvocationHandler standby = (proxy, method, arguments) -> switch (method.getName()) {
-            case "members" -> members;
+            case "messaging" -> members;
             case "writableTerm" -> Optional.empty();
-            case "follow" -> ledger.head().size();
+            case "subscribe" -> ledger.head().size();
             default -> method.invoke(ledger, arguments);
         };
         return node == 1
@@ -252,8 +252,8 @@ class UpgradeTest {
                 : (Ledger) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Ledger.class}, standby);
     }
 
-    private Members member(int node) {
-        TrialRoster member = new TrialRoster("voter-" + node, answerers) {
+    private ClusterMessaging member(int node) {
+        FakeClusterMembership member = new FakeClusterMembership("voter-" + node, handlers) {
             @Override
             public List<Node> nodes() {
                 return List.of(

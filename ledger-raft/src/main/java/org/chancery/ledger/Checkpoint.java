@@ -10,4 +10,4 @@ import java.time.Instant;
  * @param signedAt when this node signed it; included as an extension line so that receipts carry a timestamp
  * @param note the full note including signatures, as served at {@code /checkpoint}
  */
-public record Checkpoint(String origin, Head head, Instant signedAt, String note) {}
+public record Checkpoint(String origin, TreeHead head, Instant signedAt, String note) {}

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param name the name in the record's {@code set}
  * @param opened salt and value; empty if the receipt holder may not or chooses not to disclose them
  */
-public record CommittedValue(int transition, String name, Optional<Opened> opened) {
+public record CommittedValue(int transition, String name, Optional<Disclosure> opened) {
 
     /**
      * The opening of a commitment.
@@ -18,13 +18,13 @@ public record CommittedValue(int transition, String name, Optional<Opened> opene
      * @param value the committed value; for a personal field, itself a commitment
      * @param personal the underlying personal field, if disclosed
      */
-    public record Opened(Salt salt, String value, Optional<Personal> personal) {}
+    public record Disclosure(Salt salt, String value, Optional<PersonalField> personal) {}
 
     /**
      * A personal field. Its commitment is the base64url HMAC-SHA-256, keyed with the salt, of case number, a zero byte,
      * field, a zero byte and text.
      */
-    public record Personal(String caseNumber, Salt salt, String text) {}
+    public record PersonalField(String caseNumber, Salt salt, String text) {}
 
     /** Returns a copy without salt and value. */
     public CommittedValue withheld() {

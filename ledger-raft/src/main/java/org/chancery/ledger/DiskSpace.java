@@ -18,33 +18,33 @@ public final class DiskSpace {
     private static final DiskSpace UNLIMITED = new DiskSpace(() -> Long.MAX_VALUE, 0);
 
     /** Space counts as sufficient again at one eighth above the minimum, to avoid flapping. */
-    private static final int MORE = 8;
+    private static final int HYSTERESIS_DIVISOR = 8;
 
     /** A voter stops accepting entries when free space falls below the minimum divided by this. */
-    private static final int LAST = 4;
+    private static final int EXHAUSTED_DIVISOR = 4;
 
-    private final LongSupplier measured;
-    private final long floor;
+    private final LongSupplier probe;
+    private final long minFree;
     private boolean low;
 
-    private DiskSpace(LongSupplier measured, long floor) {
-        this.measured = measured;
-        this.floor = floor;
+    private DiskSpace(LongSupplier probe, long minFree) {
+        this.probe = probe;
+        this.minFree = minFree;
     }
 
     /**
      * Tracks a directory and its subdirectories, which may be separate mounts; the fullest one counts. Measures at most
      * once a second.
      *
-     * @param floor free bytes below which nothing new is recorded; 0 for no minimum
+     * @param minFree free bytes below which nothing new is recorded; 0 for no minimum
      */
-    public static DiskSpace of(Path folder, long floor) {
-        return new DiskSpace(new Looking(folder.toFile()), floor);
+    public static DiskSpace of(Path directory, long minFree) {
+        return new DiskSpace(new CachingProbe(directory.toFile()), minFree);
     }
 
     /** Reads the free space from the supplier on every call; for tests. */
-    public static DiskSpace measured(LongSupplier free, long floor) {
-        return new DiskSpace(free, floor);
+    public static DiskSpace measuredBy(LongSupplier free, long minFree) {
+        return new DiskSpace(free, minFree);
     }
 
     /** Returns an instance that never runs low. */
@@ -54,28 +54,28 @@ public final class DiskSpace {
 
     /** Bytes that this process may still write. */
     public long free() {
-        return measured.getAsLong();
+        return probe.getAsLong();
     }
 
     /** Free bytes below which nothing new is recorded. */
-    public long floor() {
-        return floor;
+    public long minFree() {
+        return minFree;
     }
 
     /** Returns whether space is too low for new records: true from the minimum until one eighth above it. */
     public synchronized boolean isLow() {
-        low = free() < (low ? floor + floor / MORE : floor);
+        low = free() < (low ? minFree + minFree / HYSTERESIS_DIVISOR : minFree);
         return low;
     }
 
     /** Returns whether space is too low even for replication: below a quarter of the minimum. */
-    public boolean isSpent() {
-        return free() < floor / LAST;
+    public boolean isExhausted() {
+        return free() < minFree / EXHAUSTED_DIVISOR;
     }
 
     /** Describes the free and required space, for logs and health checks. */
-    public String words() {
-        return megabytes(free()) + " MB are left, and nothing new is recorded below " + megabytes(floor) + " MB";
+    public String describe() {
+        return megabytes(free()) + " MB are left, and nothing new is recorded below " + megabytes(minFree) + " MB";
     }
 
     private static long megabytes(long bytes) {
@@ -83,31 +83,31 @@ public final class DiskSpace {
     }
 
     /** Caches the measurement, to avoid a system call per transaction. */
-    private static final class Looking implements LongSupplier {
+    private static final class CachingProbe implements LongSupplier {
 
-        private static final long PACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+        private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-        private final File folder;
+        private final File directory;
         private long free;
-        private Optional<Long> at = Optional.empty();
+        private Optional<Long> measuredAt = Optional.empty();
 
-        Looking(File folder) {
-            this.folder = folder;
+        CachingProbe(File directory) {
+            this.directory = directory;
         }
 
         @Override
         public synchronized long getAsLong() {
             long now = System.nanoTime();
-            if (at.filter(last -> now - last < PACE_NANOS).isEmpty()) {
-                at = Optional.of(now);
-                free = look();
+            if (measuredAt.filter(last -> now - last < CACHE_NANOS).isEmpty()) {
+                measuredAt = Optional.of(now);
+                free = measure();
             }
             return free;
         }
 
-        private long look() {
-            File[] inside = folder.listFiles(File::isDirectory);
-            return Stream.concat(Stream.of(folder), inside == null ? Stream.empty() : Stream.of(inside))
+        private long measure() {
+            File[] subdirectories = directory.listFiles(File::isDirectory);
+            return Stream.concat(Stream.of(directory), subdirectories == null ? Stream.empty() : Stream.of(subdirectories))
                     .mapToLong(File::getUsableSpace)
                     .min()
                     .orElseThrow();

@@ -12,12 +12,12 @@ public interface GroupCipher {
 
     /**
      * Returns the names of all group key generations, oldest first; the last is used for encryption.
-     * {@link Quorum#renewGroupKey} adds one.
+     * {@link LedgerNode#rotateGroupKey} adds one.
      */
     List<String> generations();
 
     /** Returns the rotations of the group key and of member keys, oldest first. Initial keys are not listed. */
-    List<Renewal> renewals();
+    List<Rotation> rotations();
 
     /**
      * A key rotation.
@@ -25,7 +25,7 @@ public interface GroupCipher {
      * @param key name of the new generation; for {@link Reason#MISSING}, of the voter's new member key
      * @param voters the voters whose member key was replaced
      */
-    record Renewal(String key, Reason reason, List<String> voters) {
+    record Rotation(String key, Reason reason, List<String> voters) {
 
         /** The reason for a rotation. */
         public enum Reason {
@@ -41,18 +41,18 @@ public interface GroupCipher {
             }
         }
 
-        public Renewal {
+        public Rotation {
             voters = List.copyOf(voters);
         }
     }
 
-    byte[] seal(UUID recordId, byte[] plain);
+    byte[] encrypt(UUID recordId, byte[] plaintext);
 
     /** Returns whether the ciphertext uses the latest generation. Revoked members can still encrypt with older ones. */
-    boolean isNewest(byte[] sealed);
+    boolean usesLatestKey(byte[] ciphertext);
 
     /**
      * @throws LedgerException.Unreadable if the bytes were altered or encrypted with a key this member does not hold
      */
-    byte[] open(UUID recordId, byte[] sealed);
+    byte[] decrypt(UUID recordId, byte[] ciphertext);
 }

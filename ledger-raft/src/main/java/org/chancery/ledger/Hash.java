@@ -3,7 +3,7 @@ package org.chancery.ledger;
 import java.util.HexFormat;
 
 /** A SHA-256 hash: 32 bytes, compared by value. */
-public final class Hash extends Octets {
+public final class Hash extends FixedLengthBytes {
 
     public static final int LENGTH = 32;
 

@@ -12,20 +12,20 @@ import java.util.UUID;
  * leaf. An acknowledged entry survives the loss of any minority of nodes.
  *
  * <p><b>Order and replay.</b> Every node sees the same leaves in the same order. A leaf is delivered either to the
- * local {@link #append} call waiting for it or, if there is none, to the {@link Follower}; never to both.
+ * local {@link #append} call waiting for it or, if there is none, to the {@link CommitListener}; never to both.
  *
  * <p><b>Threading.</b> All methods are thread-safe. Reads never block on a quorum.
  */
-public interface Ledger extends Tiles, AutoCloseable {
+public interface Ledger extends TileReader, AutoCloseable {
 
     /** Largest public part in bytes: a C2SP tlog-tiles entry bundle carries a 16-bit length. */
     int MAX_PUBLIC_BYTES = 65_535;
 
     /** Maximum lag at which a cosigned checkpoint is still the published one. */
-    Duration MAX_COSIGNING = Duration.ofSeconds(10);
+    Duration MAX_COSIGNING_LAG = Duration.ofSeconds(10);
 
     /** Maximum number of batch-appended entries awaiting a quorum at a time. */
-    int MAX_UNDER_WAY = 4_096;
+    int MAX_IN_FLIGHT = 4_096;
 
     /** Largest encrypted private part in bytes. */
     int MAX_PRIVATE_BYTES = 8 * 1024 * 1024;
@@ -42,19 +42,19 @@ public interface Ledger extends Tiles, AutoCloseable {
      *     has succeeded
      * @throws LedgerException.TooLarge nothing was changed; the entry can never be appended
      */
-    Committed append(Entry entry, long term);
+    AppendResult append(LedgerEntry entry, long term);
 
     /**
      * Appends a batch of entries, which is much cheaper than appending them one by one. Leaf order is not guaranteed,
-     * so ordered data needs its own sequence numbers. Applies backpressure: at most {@link #MAX_UNDER_WAY} entries are
+     * so ordered data needs its own sequence numbers. Applies backpressure: at most {@link #MAX_IN_FLIGHT} entries are
      * in flight across all callers.
      *
      * <p>On failure, some entries may have been committed. Retry with the same entries; they are deduplicated.
      *
      * @return the results, in input order
-     * @throws LedgerException as {@link #append(Entry, long)}, for the first entry that failed
+     * @throws LedgerException as {@link #append(LedgerEntry, long)}, for the first entry that failed
      */
-    default List<Committed> append(List<Entry> entries, long term) {
+    default List<AppendResult> append(List<LedgerEntry> entries, long term) {
         return entries.stream().map(entry -> append(entry, term)).toList();
     }
 
@@ -62,10 +62,10 @@ public interface Ledger extends Tiles, AutoCloseable {
     Optional<Long> writableTerm();
 
     /** Finds the leaf that holds this record in the local log. */
-    Optional<Committed> find(UUID recordId);
+    Optional<AppendResult> find(UUID recordId);
 
     /** Size and root of the tree this node holds. */
-    Head head();
+    TreeHead head();
 
     /** Reads one leaf with its encrypted private part. */
     Leaf leaf(long index);
@@ -83,22 +83,22 @@ public interface Ledger extends Tiles, AutoCloseable {
     Checkpoint checkpoint();
 
     /** Returns messaging to members in other processes; empty if all members run in this process. */
-    Optional<Members> members();
+    Optional<ClusterMessaging> messaging();
 
     /** Returns the witnesses of this log and their signatures. */
-    Witnesses witnesses();
+    WitnessService witnesses();
 
     /** Returns the side ledgers; none if this is itself a side ledger. */
-    default SideLedgers sides() {
-        return SideLedgers.none();
+    default SideLedgerService sideLedgers() {
+        return SideLedgerService.none();
     }
 
     /**
      * Returns the checkpoint to publish: the latest cosigned one, or {@link #checkpoint} if the witnesses lag by more
-     * than {@link #MAX_COSIGNING}. Its size never exceeds the local log, and never decreases while the node still has
-     * those leaves.
+     * than {@link #MAX_COSIGNING_LAG}. Its size never exceeds the local log, and never decreases while the node still
+     * has those leaves.
      */
-    Checkpoint published();
+    Checkpoint publishedCheckpoint();
 
     /** Returns a leaf's receipt under the latest checkpoint; waits a few seconds for one that covers it. */
     Receipt receipt(long index);
@@ -112,7 +112,7 @@ public interface Ledger extends Tiles, AutoCloseable {
      *
      * @return the log size at which delivery starts
      */
-    long follow(Follower follower);
+    long subscribe(CommitListener listener);
 
     /** Returns this node's disk space; unlimited unless configured. */
     default DiskSpace disk() {
@@ -128,7 +128,7 @@ public interface Ledger extends Tiles, AutoCloseable {
 
     /** Receives leaves that were appended on another node or whose local caller stopped waiting. */
     @FunctionalInterface
-    interface Follower {
-        void committed(Leaf leaf);
+    interface CommitListener {
+        void onCommit(Leaf leaf);
     }
 }

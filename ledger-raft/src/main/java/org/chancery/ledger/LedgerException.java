@@ -60,8 +60,8 @@ public abstract sealed class LedgerException extends RuntimeException {
         private final String file;
         private final long offset;
 
-        public DamagedStore(String file, long offset, String what, String remedy) {
-            super("Damaged ledger store: " + file + " at byte " + offset + ": " + what + ". " + remedy, null);
+        public DamagedStore(String file, long offset, String description, String remedy) {
+            super("Damaged ledger store: " + file + " at byte " + offset + ": " + description + ". " + remedy, null);
             this.file = file;
             this.offset = offset;
         }
@@ -77,15 +77,15 @@ public abstract sealed class LedgerException extends RuntimeException {
 
     /** A private part cannot be decrypted: it was altered, or this node lacks the key. */
     public static final class Unreadable extends LedgerException {
-        public Unreadable(String what, Throwable cause) {
-            super(what, cause);
+        public Unreadable(String description, Throwable cause) {
+            super(description, cause);
         }
     }
 
     /** The node is closed or could not be started. */
     public static final class Unavailable extends LedgerException {
-        public Unavailable(String what, Throwable cause) {
-            super(what, cause);
+        public Unavailable(String description, Throwable cause) {
+            super(description, cause);
         }
     }
 }

@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param term current Raft term
  * @param leader id of the leader, if known
  * @param quorum whether a majority of voters currently responds
- * @param personKeys whether the separate subject key group also has a quorum; without one, no key can be created or
- *     erased
+ * @param subjectKeyQuorum whether the separate subject key group also has a quorum; without one, no key can be created
+ *     or erased
  * @param singleMachine whether all voters run on this machine; such a group survives a process crash but not the loss
  *     of the disk
  * @param head size and root on this node
@@ -22,9 +22,9 @@ public record LedgerStatus(
         long term,
         Optional<String> leader,
         boolean quorum,
-        boolean personKeys,
+        boolean subjectKeyQuorum,
         boolean singleMachine,
-        Head head,
+        TreeHead head,
         List<Peer> peers) {
 
     /** A voter's current Raft role. */
@@ -43,8 +43,8 @@ public record LedgerStatus(
      * @param role its current Raft role
      * @param kind 'engine', 'standby' or 'log-only'
      * @param head its size and root, if known (always for voters in this process)
-     * @param trouble why it is unexpectedly down, e.g. a damaged store, with the remedy
+     * @param failure why it is unexpectedly down, e.g. a damaged store, with the remedy
      */
     public record Peer(
-            String id, String address, Role role, String kind, Optional<Head> head, Optional<String> trouble) {}
+            String id, String address, Role role, String kind, Optional<TreeHead> head, Optional<String> failure) {}
 }

@@ -14,11 +14,11 @@ public enum NodeRole {
     LOG_ONLY;
 
     /** Returns the name used in membership changes and in the node list. */
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    public static Optional<NodeRole> of(String word) {
-        return Stream.of(values()).filter(role -> role.word().equals(word)).findFirst();
+    public static Optional<NodeRole> of(String label) {
+        return Stream.of(values()).filter(role -> role.label().equals(label)).findFirst();
     }
 }

@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.ledger.log.SigningKey;
-import org.chancery.ledger.raft.KeyOrder;
+import org.chancery.ledger.log.FileSigningKey;
+import org.chancery.ledger.raft.KeyChangeAuthorization;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.Officers;
+import org.chancery.ledger.verify.KeyOfficers;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
@@ -23,12 +23,12 @@ public final class OfficerSignatures {
      * @return the signature line without its terminator
      * @throws LedgerException.Unavailable if the officer's key is unusable
      */
-    public static String sign(LogKeys.Officer officer, String text) {
+    public static String sign(LogKeyAdmin.Officer officer, String text) {
         if (!Files.exists(officer.file())) {
             throw new LedgerException.Unavailable(
                     "Nothing was signed: there is no key in " + officer.file() + ".", null);
         }
-        SigningKey key = SigningKey.open(officer.file(), KeyOrder.ROLE, officer.name());
+        FileSigningKey key = FileSigningKey.open(officer.file(), KeyChangeAuthorization.ROLE, officer.name());
         int id = new VerifierKey(officer.name(), key.publicKey()).keyId();
         return new SignedNote.Signature(officer.name(), id, key.sign(text.getBytes(StandardCharsets.UTF_8)))
                 .line()
@@ -41,20 +41,20 @@ public final class OfficerSignatures {
      */
     public static long count(Path officers, String text, List<String> lines) {
         List<SignedNote> notes =
-                lines.stream().flatMap(line -> note(text, line)).toList();
+                lines.stream().flatMap(line -> parseNote(text, line)).toList();
         try {
-            return Officers.parse(Files.readString(officers)).all().stream()
-                    .filter(Officers.Officer::holdsOffice)
+            return KeyOfficers.parse(Files.readString(officers)).all().stream()
+                    .filter(KeyOfficers.Officer::isActive)
                     .filter(officer -> notes.stream()
                             .anyMatch(note -> officer.key()
-                                    .verifies(note, note.signatures().getFirst())))
+                                    .verify(note, note.signatures().getFirst())))
                     .count();
         } catch (IOException | MalformedTextException e) {
             return 0;
         }
     }
 
-    private static Stream<SignedNote> note(String text, String line) {
+    private static Stream<SignedNote> parseNote(String text, String line) {
         try {
             return Stream.of(new SignedNote(
                     text, SignedNote.parse(text + "\n" + line + "\n").signatures()));

@@ -20,7 +20,7 @@ public record Receipt(long index, String text) {
      *
      * @param values all values, ordered by transition and then by name; withheld values have no salt
      */
-    public Receipt with(List<CommittedValue> values) {
+    public Receipt withValues(List<CommittedValue> values) {
         try {
             ReceiptText bare = ReceiptText.parse(text.getBytes(StandardCharsets.UTF_8));
             return new Receipt(
@@ -33,13 +33,13 @@ public record Receipt(long index, String text) {
 
     /**
      * Returns the index of the main ledger entry that anchors this
-     * {@linkplain SideLedgers#receipt side ledger receipt}.
+     * {@linkplain SideLedgerService#receipt side ledger receipt}.
      */
-    public long anchor() {
-        return ofSide().anchored().index();
+    public long anchorIndex() {
+        return parseSideReceipt().anchorReceipt().index();
     }
 
-    SideReceiptText ofSide() {
+    SideReceiptText parseSideReceipt() {
         try {
             return SideReceiptText.parse(text.getBytes(StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {

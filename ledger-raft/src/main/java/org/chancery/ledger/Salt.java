@@ -1,7 +1,7 @@
 package org.chancery.ledger;
 
 /** 16 random bytes that make a commitment to a small value unguessable; compared by value. */
-public final class Salt extends Octets {
+public final class Salt extends FixedLengthBytes {
 
     public static final int LENGTH = 16;
 

@@ -13,10 +13,10 @@ public final class WitnessProcess {
      * Runs until stopped, or once if the arguments request it.
      *
      * @param arguments the arguments of {@code ./chancery witness}
-     * @param judges creates conformance checkers for the followed log
+     * @param checkerFactory creates conformance checkers for the followed log
      * @return the process exit code
      */
-    public static int run(List<String> arguments, Judges judges) {
-        return WitnessCommand.start(arguments, Optional.of(judges));
+    public static int run(List<String> arguments, ConformanceCheckerFactory checkerFactory) {
+        return WitnessCommand.start(arguments, Optional.of(checkerFactory));
     }
 }

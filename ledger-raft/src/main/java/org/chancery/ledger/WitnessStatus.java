@@ -11,15 +11,15 @@ import java.util.Optional;
  * @param head the last tree head it cosigned for this log; size 0 if none
  * @param at time of its last cosignature
  * @param splitViews number of times it saw the log sign two roots for one size; any is proof of misbehaviour
- * @param trouble why the last cosigning attempt failed, with the remedy
- * @param silence why its conformance statement lags behind its cosignature; empty if it is current, catching up, or has
- *     no checker
+ * @param failure why the last cosigning attempt failed, with the remedy
+ * @param checkerFailure why its conformance statement lags behind its cosignature; empty if it is current, catching up,
+ *     or has no checker
  */
 public record WitnessStatus(
         String name,
         String verifierKey,
-        Head head,
+        TreeHead head,
         Optional<Instant> at,
         int splitViews,
-        Optional<String> trouble,
-        Optional<JudgeSilence> silence) {}
+        Optional<String> failure,
+        Optional<CheckerFailure> checkerFailure) {}

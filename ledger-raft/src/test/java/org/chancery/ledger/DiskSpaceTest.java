@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskSpaceTest {
 
     private final AtomicLong free = new AtomicLong(1_000);
-    private final DiskSpace disk = DiskSpace.measured(free::get, 800);
+    private final DiskSpace disk = DiskSpace.measuredBy(free::get, 800);
 
     @Test
-    void belowTheFloorItIsLowUntilThereIsAnEighthMore() {
+    void staysLowUntilFreeSpaceIsAnEighthAboveTheMinimum() {
         assertThat(disk.isLow()).isFalse();
         free.set(800);
         assertThat(disk.isLow()).isFalse();
@@ -29,21 +29,21 @@ class DiskSpaceTest {
     }
 
     @Test
-    void aQuarterOfTheFloorIsTheLastOfIt() {
+    void isExhaustedAtAQuarterOfTheMinimum() {
         free.set(200);
-        assertThat(disk.isSpent()).isFalse();
+        assertThat(disk.isExhausted()).isFalse();
         free.set(199);
-        assertThat(disk.isSpent()).isTrue();
+        assertThat(disk.isExhausted()).isTrue();
     }
 
     @Test
-    void withoutAFloorThereIsAlwaysRoom(@TempDir Path folder) throws Exception {
-        Files.createDirectory(folder.resolve("voter-1"));
-        DiskSpace real = DiskSpace.of(folder, 0);
+    void isNeverLowWithoutAMinimum(@TempDir Path directory) throws Exception {
+        Files.createDirectory(directory.resolve("voter-1"));
+        DiskSpace real = DiskSpace.of(directory, 0);
         assertThat(real.free()).isPositive();
         assertThat(real.isLow()).isFalse();
-        assertThat(real.isSpent()).isFalse();
+        assertThat(real.isExhausted()).isFalse();
         assertThat(DiskSpace.unlimited().isLow()).isFalse();
-        assertThat(DiskSpace.of(folder, Long.MAX_VALUE / 4).isLow()).isTrue();
+        assertThat(DiskSpace.of(directory, Long.MAX_VALUE / 4).isLow()).isTrue();
     }
 }

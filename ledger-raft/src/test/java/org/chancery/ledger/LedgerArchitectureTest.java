@@ -22,7 +22,7 @@ class LedgerArchitectureTest {
             .resideInAnyPackage("org.apache..", "io.grpc..", "io.netty..");
 
     @ArchTest
-    static final ArchRule theVerifierNeedsNothingButTheJdk = classes()
+    static final ArchRule verifierDependsOnlyOnJdk = classes()
             .that()
             .resideInAPackage("org.chancery.ledger.verify..")
             .should()
@@ -35,7 +35,7 @@ class LedgerArchitectureTest {
                     "org.chancery.ledger");
 
     @ArchTest
-    static final ArchRule theLogNeedsNothingButTheJdkAndCrypto = classes()
+    static final ArchRule logDependsOnlyOnJdkAndCrypto = classes()
             .that()
             .resideInAPackage("org.chancery.ledger.log..")
             .should()
@@ -49,7 +49,7 @@ class LedgerArchitectureTest {
                     "org.chancery.ledger");
 
     @ArchTest
-    static final ArchRule theFaceKnowsNoFramework = classes()
+    static final ArchRule apiDependsOnNoFramework = classes()
             .that()
             .resideInAPackage("org.chancery.ledger")
             .should()
@@ -57,7 +57,7 @@ class LedgerArchitectureTest {
             .resideInAnyPackage("java..", "org.slf4j..", "org.chancery.ledger..");
 
     @ArchTest
-    static final ArchRule nothingOfOursFromOutsideTheLedger = noClasses()
+    static final ArchRule ledgerDependsOnNoOtherModule = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -69,6 +69,6 @@ class LedgerArchitectureTest {
                     "org.chancery.console..");
 
     @ArchTest
-    static final ArchRule noCircles =
+    static final ArchRule noPackageCycles =
             slices().matching("org.chancery.ledger.(*)..").should().beFreeOfCycles();
 }

@@ -26,12 +26,12 @@ public abstract class LedgerContractTest {
     void entriesBecomeLeavesInTheOrderOfTheirAppends() {
         long start = size();
         for (long index = start; index < start + 3; index++) {
-            Entry entry = newEntry();
+            LedgerEntry entry = newEntry();
             assertThat(ledger().find(entry.id())).isEmpty();
 
-            Committed committed = append(entry);
+            AppendResult committed = append(entry);
 
-            assertThat(committed).isEqualTo(new Committed(entry.id(), index, term()));
+            assertThat(committed).isEqualTo(new AppendResult(entry.id(), index, term()));
             assertThat(ledger().find(entry.id())).contains(committed);
             assertThat(ledger().leaf(index))
                     .usingRecursiveComparison()
@@ -42,11 +42,11 @@ public abstract class LedgerContractTest {
 
     @Test
     void knownIdReturnsTheExistingLeafWhateverItsContentAndTerm() {
-        Entry entry = newEntry();
-        Committed first = append(entry);
-        Head before = ledger().head();
+        LedgerEntry entry = newEntry();
+        AppendResult first = append(entry);
+        TreeHead before = ledger().head();
 
-        assertThat(append(new Entry(entry.id(), newEntry().publicPart(), new byte[0])))
+        assertThat(append(new LedgerEntry(entry.id(), newEntry().publicPart(), new byte[0])))
                 .isEqualTo(first);
         assertThat(ledger().append(entry, term() - 1)).isEqualTo(first);
 
@@ -56,14 +56,14 @@ public abstract class LedgerContractTest {
 
     @Test
     void batchReturnsResultsInTheGivenOrderAndCanBeRepeated() {
-        List<Entry> entries = newEntries(5);
+        List<LedgerEntry> entries = newEntries(5);
         long start = size();
         append(entries.get(2));
 
-        List<Committed> committed = ledger().append(entries, term());
+        List<AppendResult> committed = ledger().append(entries, term());
 
-        assertThat(committed.stream().map(Committed::id))
-                .isEqualTo(entries.stream().map(Entry::id).toList());
+        assertThat(committed.stream().map(AppendResult::id))
+                .isEqualTo(entries.stream().map(LedgerEntry::id).toList());
         assertThat(committed).allMatch(one -> ledger().leaf(one.index()).id().equals(one.id()));
         assertThat(ledger().append(entries, term())).isEqualTo(committed);
         assertThat(size()).isEqualTo(start + entries.size());
@@ -107,7 +107,7 @@ public abstract class LedgerContractTest {
         append(newEntry());
         List<Leaf> delivered = new CopyOnWriteArrayList<>();
 
-        assertThat(ledger().follow(delivered::add)).isEqualTo(size());
+        assertThat(ledger().subscribe(delivered::add)).isEqualTo(size());
         append(newEntry());
         append(newEntry());
 
@@ -115,18 +115,18 @@ public abstract class LedgerContractTest {
     }
 
     @Test
-    void cipherOpensWhatItSealed() {
+    void cipherDecryptsWhatItEncrypted() {
         UUID id = UUID.randomUUID();
         byte[] plain = "private".getBytes(UTF_8);
 
-        byte[] sealed = ledger().cipher().seal(id, plain);
+        byte[] encrypted = ledger().cipher().encrypt(id, plain);
 
-        assertThat(ledger().cipher().open(id, sealed)).isEqualTo(plain);
-        assertThat(ledger().cipher().isNewest(sealed)).isTrue();
+        assertThat(ledger().cipher().decrypt(id, encrypted)).isEqualTo(plain);
+        assertThat(ledger().cipher().usesLatestKey(encrypted)).isTrue();
     }
 
-    private void assertRejected(Entry entry, long term, Class<? extends LedgerException> expected) {
-        Head before = ledger().head();
+    private void assertRejected(LedgerEntry entry, long term, Class<? extends LedgerException> expected) {
+        TreeHead before = ledger().head();
         assertThatThrownBy(() -> ledger().append(entry, term)).isInstanceOf(expected);
         assertThat(ledger().head()).isEqualTo(before);
         assertThat(ledger().find(entry.id())).isEmpty();
@@ -145,20 +145,20 @@ public abstract class LedgerContractTest {
         return ledger().head().size();
     }
 
-    final Committed append(Entry entry) {
+    final AppendResult append(LedgerEntry entry) {
         return ledger().append(entry, term());
     }
 
-    static Entry newEntry() {
+    static LedgerEntry newEntry() {
         UUID id = UUID.randomUUID();
-        return new Entry(id, ("{\"id\":\"" + id + "\"}").getBytes(UTF_8), ("private " + id).getBytes(UTF_8));
+        return new LedgerEntry(id, ("{\"id\":\"" + id + "\"}").getBytes(UTF_8), ("private " + id).getBytes(UTF_8));
     }
 
-    static List<Entry> newEntries(int count) {
+    static List<LedgerEntry> newEntries(int count) {
         return Stream.generate(LedgerContractTest::newEntry).limit(count).toList();
     }
 
-    private static Entry entryOfSize(int publicBytes, int privateBytes) {
-        return new Entry(UUID.randomUUID(), new byte[publicBytes], new byte[privateBytes]);
+    private static LedgerEntry entryOfSize(int publicBytes, int privateBytes) {
+        return new LedgerEntry(UUID.randomUUID(), new byte[publicBytes], new byte[privateBytes]);
     }
 }

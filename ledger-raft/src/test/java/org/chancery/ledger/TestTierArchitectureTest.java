@@ -1,6 +1,6 @@
 package org.chancery.ledger;
 
-import org.chancery.ledger.raft.LocalGroup;
+import org.chancery.ledger.raft.LocalVoterGroup;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 
@@ -8,7 +8,7 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class, LocalGroup.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class, LocalVoterGroup.class);
         rules.check(4);
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.chancery.ledger.log.NaiveTree;
+import org.chancery.ledger.log.ReferenceMerkleTree;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.junit.jupiter.api.Test;
 
@@ -24,12 +24,12 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
     protected abstract VerifierKey logKey() throws Exception;
 
     /** Commits an entry for which no local {@link Ledger#append} waits. */
-    protected abstract void commitElsewhere(Entry entry) throws Exception;
+    protected abstract void commitElsewhere(LedgerEntry entry) throws Exception;
 
     @Test
     void followerReceivesLeavesCommittedElsewhereOnceAndInOrder() throws Exception {
         BlockingQueue<Leaf> delivered = new LinkedBlockingQueue<>();
-        long start = ledger().follow(delivered::add);
+        long start = ledger().subscribe(delivered::add);
 
         commitElsewhere(newEntry());
         append(newEntry());
@@ -44,10 +44,10 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
 
     @Test
     void rootIsTheRfc6962HashOfThePublicParts() {
-        NaiveTree reference = referenceTree();
+        ReferenceMerkleTree reference = referenceTree();
         for (int i = 0; i < 9; i++) {
-            assertThat(ledger().head()).isEqualTo(new Head(reference.size(), reference.root(reference.size())));
-            Entry entry = newEntry();
+            assertThat(ledger().head()).isEqualTo(new TreeHead(reference.size(), reference.root(reference.size())));
+            LedgerEntry entry = newEntry();
             append(entry);
             reference.add(entry.publicPart());
         }
@@ -55,10 +55,10 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
 
     @Test
     void proofsMatchRfc6962WithinAndAcrossTiles() {
-        ledger().append(newEntries(Tiles.WIDTH + 10), term());
-        NaiveTree reference = referenceTree();
+        ledger().append(newEntries(TileReader.WIDTH + 10), term());
+        ReferenceMerkleTree reference = referenceTree();
 
-        for (int size : List.of(1, 2, 7, Tiles.WIDTH, Tiles.WIDTH + 1, reference.size())) {
+        for (int size : List.of(1, 2, 7, TileReader.WIDTH, TileReader.WIDTH + 1, reference.size())) {
             for (int index : List.of(0, size / 2, size - 1)) {
                 assertThat(ledger().inclusionProof(index, size)).isEqualTo(reference.inclusion(index, size));
                 assertThat(ledger().consistencyProof(index + 1, size))
@@ -69,60 +69,60 @@ public abstract class VerifiableLedgerContractTest extends LedgerContractTest {
 
     @Test
     void receiptAndCheckpointVerifyUnderTheLogKey() throws Exception {
-        Entry entry = newEntry();
+        LedgerEntry entry = newEntry();
         long index = append(entry).index();
         append(newEntry());
         ReceiptVerifier verifier = new ReceiptVerifier(List.of(logKey()));
 
         String receipt = ledger().receipt(index).text();
 
-        assertThat(verifier.verify(receipt.getBytes(UTF_8))).isInstanceOfSatisfying(Verdict.Valid.class, valid -> {
+        assertThat(verifier.verify(receipt.getBytes(UTF_8))).isInstanceOfSatisfying(ReceiptVerdict.Valid.class, valid -> {
             assertThat(valid.index()).isEqualTo(index);
             assertThat(valid.record()).isEqualTo(new String(entry.publicPart(), UTF_8));
         });
         String altered =
                 receipt.replace(entry.id().toString(), UUID.randomUUID().toString());
-        assertThat(verifier.verify(altered.getBytes(UTF_8))).isInstanceOf(Verdict.Altered.class);
-        Head signed = ledger().checkpoint().head();
+        assertThat(verifier.verify(altered.getBytes(UTF_8))).isInstanceOf(ReceiptVerdict.Altered.class);
+        TreeHead signed = ledger().checkpoint().head();
         assertThat(signed.size()).isGreaterThan(index);
         assertThat(signed.root()).isEqualTo(referenceTree().root((int) signed.size()));
     }
 
     @Test
-    void sealedPartHidesItsPlaintextAndDiffersEachTime() {
+    void encryptedPartHidesItsPlaintextAndDiffersEachTime() {
         UUID id = UUID.randomUUID();
         String secret = "a secret of the applicant";
 
-        byte[] sealed = ledger().cipher().seal(id, secret.getBytes(UTF_8));
+        byte[] encrypted = ledger().cipher().encrypt(id, secret.getBytes(UTF_8));
 
-        assertThat(new String(sealed, ISO_8859_1)).doesNotContain(secret);
-        assertThat(ledger().cipher().seal(id, secret.getBytes(UTF_8))).isNotEqualTo(sealed);
+        assertThat(new String(encrypted, ISO_8859_1)).doesNotContain(secret);
+        assertThat(ledger().cipher().encrypt(id, secret.getBytes(UTF_8))).isNotEqualTo(encrypted);
     }
 
     @Test
-    void sealedPartIsBoundToItsRecordId() {
-        assertUnreadable(UUID.randomUUID(), ledger().cipher().seal(UUID.randomUUID(), new byte[] {1, 2, 3}));
+    void encryptedPartIsBoundToItsRecordId() {
+        assertUnreadable(UUID.randomUUID(), ledger().cipher().encrypt(UUID.randomUUID(), new byte[] {1, 2, 3}));
     }
 
     @Test
-    void alteredOrTruncatedSealedPartIsUnreadable() {
+    void alteredOrTruncatedEncryptedPartIsUnreadable() {
         UUID id = UUID.randomUUID();
-        byte[] sealed = ledger().cipher().seal(id, new byte[] {1, 2, 3});
+        byte[] encrypted = ledger().cipher().encrypt(id, new byte[] {1, 2, 3});
 
-        for (int at = 0; at < sealed.length; at++) {
-            byte[] altered = sealed.clone();
+        for (int at = 0; at < encrypted.length; at++) {
+            byte[] altered = encrypted.clone();
             altered[at] ^= 1;
             assertUnreadable(id, altered);
-            assertUnreadable(id, Arrays.copyOf(sealed, at));
+            assertUnreadable(id, Arrays.copyOf(encrypted, at));
         }
     }
 
-    private void assertUnreadable(UUID id, byte[] sealed) {
-        assertThatThrownBy(() -> ledger().cipher().open(id, sealed)).isInstanceOf(LedgerException.Unreadable.class);
+    private void assertUnreadable(UUID id, byte[] encrypted) {
+        assertThatThrownBy(() -> ledger().cipher().decrypt(id, encrypted)).isInstanceOf(LedgerException.Unreadable.class);
     }
 
-    private NaiveTree referenceTree() {
-        NaiveTree tree = new NaiveTree();
+    private ReferenceMerkleTree referenceTree() {
+        ReferenceMerkleTree tree = new ReferenceMerkleTree();
         while (tree.size() < size()) {
             ledger().leaves(tree.size(), size()).forEach(leaf -> tree.add(leaf.publicPart()));
         }

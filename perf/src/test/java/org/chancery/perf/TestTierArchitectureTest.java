@@ -1,6 +1,6 @@
 package org.chancery.perf;
 
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +9,7 @@ class TestTierArchitectureTest {
     @Test
     void testsFollowTheTierRules() {
         // The benchmarks in src/main are the fixtures of this module, so calls are followed through them too.
-        TestTierRules rules = TestTierRules.forModuleOf(getClass(), Bench.class).expensive(Quorum.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass(), BenchLauncher.class).expensive(LedgerNode.class);
         rules.check(1);
     }
 }

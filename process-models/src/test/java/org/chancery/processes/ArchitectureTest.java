@@ -13,7 +13,7 @@ class ArchitectureTest {
 
     /** Allows only the root packages of other modules, and no framework except the JSON parser. */
     @ArchTest
-    static final ArchRule servicesSeeOnlyFaces = noClasses()
+    static final ArchRule servicesUseOnlyPublicApis = noClasses()
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
@@ -24,15 +24,15 @@ class ArchitectureTest {
                     "java..");
 
     @ArchTest
-    static final ArchRule onlyTheServiceAndItsChecksArePublic = classes()
+    static final ArchRule onlyBundlesAndValidatorsArePublic = classes()
             .that()
             .resideInAnyPackage("org.chancery.processes.est", "org.chancery.processes.evl")
             .and()
-            .doNotHaveSimpleName("EvlService")
+            .doNotHaveSimpleName("ServiceRatingBundle")
             .and()
-            .doNotHaveSimpleName("EstService")
+            .doNotHaveSimpleName("BusinessRegistrationBundle")
             .and()
-            .doNotHaveSimpleName("EstChecks")
+            .doNotHaveSimpleName("BusinessRegistrationChecks")
             .should()
             .notBePublic();
 

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.chancery.processes.est.EstService;
-import org.chancery.processes.evl.EvlService;
+import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -27,7 +27,7 @@ class PlainOperatonTest {
 
     private static final Date NEXT_YEAR = new Date(System.currentTimeMillis() + 365L * 86_400_000);
     private static final Map<String, Object> DATES = Map.of("promisedDue", NEXT_YEAR, "statutoryDue", NEXT_YEAR);
-    private static final List<String> WORKED = new ArrayList<>();
+    private static final List<String> EXECUTED = new ArrayList<>();
 
     private static ProcessEngine engine;
 
@@ -43,7 +43,7 @@ class PlainOperatonTest {
                         "estIssue", Map.of("licenceIssued", true),
                         "estPackage", Map.of("allGranted", true, "closed", true))
                 .forEach((name, results) -> beans.put(name, (JavaDelegate) at -> {
-                    WORKED.add(at.getCurrentActivityId());
+                    EXECUTED.add(at.getCurrentActivityId());
                     at.setVariables(results);
                 }));
         StandaloneInMemProcessEngineConfiguration plain = new StandaloneInMemProcessEngineConfiguration();
@@ -53,9 +53,9 @@ class PlainOperatonTest {
         engine = plain.buildProcessEngine();
         LegalClock legal = TestCalendar.legalClock();
         Stream.of(
-                        Starter.files("stall", "Stall", "amr").resources(),
-                        EstService.bundle(legal).resources(),
-                        EvlService.bundle(legal).resources())
+                        StarterServiceTemplate.files("stall", "Stall", "amr").resources(),
+                        BusinessRegistrationBundle.bundle(legal).resources(),
+                        ServiceRatingBundle.bundle(legal).resources())
                 .forEach(files -> {
                     DeploymentBuilder deployment = engine.getRepositoryService().createDeployment();
                     files.forEach(
@@ -70,7 +70,7 @@ class PlainOperatonTest {
     }
 
     @Test
-    void aServiceMadeOfTemplatesRuns() {
+    void serviceMadeOfTemplatesRuns() {
         assertThat(run("stall", Map.of(), Map.of("decision", "grant")))
                 .containsExactly("startClock", "examine", "issuePermit", "tellGranted");
         assertThat(run("stall", Map.of(), Map.of("decision", "refuse")))
@@ -123,18 +123,18 @@ class PlainOperatonTest {
      * @return the executed steps
      */
     private static List<String> run(String key, Map<String, Object> facts, Map<String, Object> answers) {
-        WORKED.clear();
+        EXECUTED.clear();
         engine.getRuntimeService().startProcessInstanceByKey(key, facts);
-        for (List<Task> open = open(); !open.isEmpty(); open = open()) {
-            WORKED.add(open.getFirst().getTaskDefinitionKey());
+        for (List<Task> open = openTasks(); !open.isEmpty(); open = openTasks()) {
+            EXECUTED.add(open.getFirst().getTaskDefinitionKey());
             engine.getTaskService().complete(open.getFirst().getId(), answers);
         }
         assertThat(engine.getRuntimeService().createProcessInstanceQuery().count())
                 .isZero();
-        return List.copyOf(WORKED);
+        return List.copyOf(EXECUTED);
     }
 
-    private static List<Task> open() {
+    private static List<Task> openTasks() {
         return engine.getTaskService().createTaskQuery().list();
     }
 }

@@ -1,6 +1,6 @@
 package org.chancery.processes;
 
-import org.chancery.ledger.Quorum;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.testkit.TestTierRules;
 import org.junit.jupiter.api.Test;
 
@@ -8,7 +8,7 @@ class TestTierArchitectureTest {
 
     @Test
     void testsFollowTheTierRules() {
-        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(Quorum.class);
+        TestTierRules rules = TestTierRules.forModuleOf(getClass()).expensive(LedgerNode.class);
         rules.check(0);
     }
 }

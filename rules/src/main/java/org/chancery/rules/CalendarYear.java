@@ -29,10 +29,10 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
 
     /**
      * @param name the file name, for messages
-     * @throws BadCalendarException if the content is invalid
+     * @throws InvalidCalendarException if the content is invalid
      */
     static CalendarYear parse(String name, byte[] bytes) {
-        return parse(name, text(name, bytes));
+        return parse(name, decode(name, bytes));
     }
 
     static CalendarYear parse(String name, String text) {
@@ -40,84 +40,84 @@ record CalendarYear(int year, boolean provisional, Map<LocalDate, Kind> exceptio
                 .lines()
                 .map(String::strip)
                 .toList();
-        int year = year(name, lines);
-        boolean provisional = provisional(name, lines);
+        int year = parseYear(name, lines);
+        boolean provisional = parseProvisional(name, lines);
         Map<LocalDate, Kind> exceptions = new HashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (!line.isEmpty() && !line.startsWith("#") && !line.equals(HEADING)) {
-                enter(exceptions, line, year, name, i + 1);
+                addDay(exceptions, line, year, name, i + 1);
             }
         }
         if (exceptions.isEmpty()) {
-            throw new BadCalendarException(name, Math.max(1, lines.size()), "the file ends without naming a day");
+            throw new InvalidCalendarException(name, Math.max(1, lines.size()), "the file ends without naming a day");
         }
         return new CalendarYear(year, provisional, Map.copyOf(exceptions), CalendarFile.of(text));
     }
 
-    private static void enter(Map<LocalDate, Kind> exceptions, String line, int year, String name, int number) {
+    private static void addDay(Map<LocalDate, Kind> exceptions, String line, int year, String name, int number) {
         String[] cells = line.split(",", 3);
         if (cells.length != 3 || !(cells[1].equals("holiday") || cells[1].equals("workday"))) {
-            throw new BadCalendarException(
+            throw new InvalidCalendarException(
                     name, number, "'" + line + "' is not of the form 'day,kind,note' with kind holiday or workday");
         }
-        LocalDate day = day(cells[0], name, number);
+        LocalDate day = parseDay(cells[0], name, number);
         if (day.getYear() != year) {
-            throw new BadCalendarException(name, number, day + " is not in " + year);
+            throw new InvalidCalendarException(name, number, day + " is not in " + year);
         }
         if (exceptions.put(day, cells[1].equals("holiday") ? Kind.HOLIDAY : Kind.WORKDAY) != null) {
-            throw new BadCalendarException(name, number, day + " appears twice in the file");
+            throw new InvalidCalendarException(name, number, day + " appears twice in the file");
         }
     }
 
-    private static LocalDate day(String text, String name, int number) {
+    private static LocalDate parseDay(String text, String name, int number) {
         try {
             return LocalDate.parse(text);
         } catch (DateTimeException e) {
-            throw new BadCalendarException(name, number, "'" + text + "' is not a date; use the format 2027-01-01");
+            throw new InvalidCalendarException(name, number, "'" + text + "' is not a date; use the format 2027-01-01");
         }
     }
 
-    private static int year(String name, List<String> lines) {
-        int at = comment(name, lines, "year");
+    private static int parseYear(String name, List<String> lines) {
+        int at = findComment(name, lines, "year");
         String year = value(lines.get(at));
         if (!year.matches("[12]\\d{3}")) {
-            throw new BadCalendarException(name, at + 1, "'" + year + "' is not a year");
+            throw new InvalidCalendarException(name, at + 1, "'" + year + "' is not a year");
         }
         return Integer.parseInt(year);
     }
 
-    private static boolean provisional(String name, List<String> lines) {
-        int at = comment(name, lines, "status");
+    private static boolean parseProvisional(String name, List<String> lines) {
+        int at = findComment(name, lines, "status");
         return switch (value(lines.get(at))) {
             case "official" -> false;
             case "provisional" -> true;
-            default -> throw new BadCalendarException(name, at + 1, "the status is 'official' or 'provisional'");
+            default -> throw new InvalidCalendarException(name, at + 1, "the status is 'official' or 'provisional'");
         };
     }
 
     /** Index of the line with this comment. */
-    private static int comment(String name, List<String> lines, String key) {
+    private static int findComment(String name, List<String> lines, String key) {
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith("# " + key + ":")) {
                 return i;
             }
         }
-        throw new BadCalendarException(name, 1, "the file has no line '# " + key + ": …'");
+        throw new InvalidCalendarException(name, 1, "the file has no line '# " + key + ": …'");
     }
 
     private static String value(String comment) {
         return comment.substring(comment.indexOf(':') + 1).strip();
     }
 
-    private static String text(String name, byte[] bytes) {
+    private static String decode(String name, byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
         CoderResult result = StandardCharsets.UTF_8.newDecoder().decode(in, out, true);
         out.flip();
         if (result.isError()) {
             int line = 1 + (int) out.chars().filter(c -> c == '\n').count();
-            throw new BadCalendarException(name, line, "the file is not UTF-8; save it as UTF-8");
+            throw new InvalidCalendarException(name, line, "the file is not UTF-8; save it as UTF-8");
         }
         return out.toString();
     }

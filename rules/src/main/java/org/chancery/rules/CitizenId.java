@@ -14,7 +14,7 @@ public final class CitizenId {
 
     private static final int LENGTH = 18;
     private static final int[] WEIGHTS = {7, 9, 10, 5, 8, 4, 2, 1, 6, 3, 7, 9, 10, 5, 8, 4, 2};
-    private static final String CHECKS = "10X98765432";
+    private static final String CHECK_CHARACTERS = "10X98765432";
 
     /** Province codes from GB/T 2260, plus 81–83 for Hong Kong, Macao and Taiwan residence permits. */
     private static final Set<String> PROVINCES = Set.of(
@@ -22,7 +22,7 @@ public final class CitizenId {
             "44", "45", "46", "50", "51", "52", "53", "54", "61", "62", "63", "64", "65", "71", "81", "82", "83");
 
     /** The reason a string is not a valid citizen number. The first that applies is reported. */
-    public enum Fault {
+    public enum ValidationError {
         /** Not 18 characters. */
         LENGTH,
         /** Not 17 digits followed by a digit or X. */
@@ -37,53 +37,53 @@ public final class CitizenId {
         CHECK_CHARACTER
     }
 
-    private final LocalDate birth;
+    private final LocalDate birthDate;
 
-    private CitizenId(LocalDate birth) {
-        this.birth = birth;
+    private CitizenId(LocalDate birthDate) {
+        this.birthDate = birthDate;
     }
 
     /**
      * Parses a citizen number.
      *
-     * @param on the validation date, in the office's time zone
+     * @param today the validation date, in the office's time zone
      * @throws IllegalArgumentException if the number is invalid; the message contains the error but never the number
      */
-    public static CitizenId parse(String text, LocalDate on) {
-        fault(text, on).ifPresent(fault -> {
-            throw new IllegalArgumentException("not a citizen identity number: " + fault);
+    public static CitizenId parse(String text, LocalDate today) {
+        validate(text, today).ifPresent(error -> {
+            throw new IllegalArgumentException("not a citizen identity number: " + error);
         });
-        return new CitizenId(birth(text).orElseThrow());
+        return new CitizenId(parseBirthDate(text).orElseThrow());
     }
 
     /** Returns the first validation error, or empty if the number is valid. A lower-case x is rejected. */
-    public static Optional<Fault> fault(String text, LocalDate on) {
+    public static Optional<ValidationError> validate(String text, LocalDate today) {
         if (text.length() != LENGTH) {
-            return Optional.of(Fault.LENGTH);
+            return Optional.of(ValidationError.LENGTH);
         }
-        if (!digitsButLast(text) || CHECKS.indexOf(text.charAt(LENGTH - 1)) < 0) {
-            return Optional.of(Fault.CHARACTER);
+        if (!hasNumericBody(text) || CHECK_CHARACTERS.indexOf(text.charAt(LENGTH - 1)) < 0) {
+            return Optional.of(ValidationError.CHARACTER);
         }
         if (!PROVINCES.contains(text.substring(0, 2))) {
-            return Optional.of(Fault.REGION);
+            return Optional.of(ValidationError.REGION);
         }
-        Optional<LocalDate> birth = birth(text);
-        if (birth.isEmpty()) {
-            return Optional.of(Fault.DATE);
+        Optional<LocalDate> birthDate = parseBirthDate(text);
+        if (birthDate.isEmpty()) {
+            return Optional.of(ValidationError.DATE);
         }
-        if (birth.get().isAfter(on)) {
-            return Optional.of(Fault.FUTURE_BIRTH);
+        if (birthDate.get().isAfter(today)) {
+            return Optional.of(ValidationError.FUTURE_BIRTH);
         }
-        return text.charAt(LENGTH - 1) == checkCharacter(text) ? Optional.empty() : Optional.of(Fault.CHECK_CHARACTER);
+        return text.charAt(LENGTH - 1) == checkCharacter(text) ? Optional.empty() : Optional.of(ValidationError.CHECK_CHARACTER);
     }
 
-    public static boolean isValid(String text, LocalDate on) {
-        return fault(text, on).isEmpty();
+    public static boolean isValid(String text, LocalDate today) {
+        return validate(text, today).isEmpty();
     }
 
     /** Returns the age in whole years on the given day. */
     public int ageOn(LocalDate day) {
-        return Period.between(birth, day).getYears();
+        return Period.between(birthDate, day).getYears();
     }
 
     /** Returns whether the person is at least 18 on the given day (民法典 Art 17). */
@@ -97,14 +97,14 @@ public final class CitizenId {
         for (int i = 0; i < WEIGHTS.length; i++) {
             sum += (text.charAt(i) - '0') * WEIGHTS[i];
         }
-        return CHECKS.charAt(sum % 11);
+        return CHECK_CHARACTERS.charAt(sum % 11);
     }
 
-    private static boolean digitsButLast(String text) {
+    private static boolean hasNumericBody(String text) {
         return text.chars().limit(LENGTH - 1L).allMatch(c -> c >= '0' && c <= '9');
     }
 
-    private static Optional<LocalDate> birth(String text) {
+    private static Optional<LocalDate> parseBirthDate(String text) {
         try {
             return Optional.of(LocalDate.of(
                     Integer.parseInt(text, 6, 10, 10),

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class HolidayCalendar {
 
-    private static final List<Integer> SHIPPED = List.of(2025, 2026, 2027, 2028);
+    private static final List<Integer> BUNDLED_YEARS = List.of(2025, 2026, 2027, 2028);
 
     private final Map<Integer, CalendarYear> years;
 
@@ -33,8 +33,8 @@ public final class HolidayCalendar {
     /** Returns the bundled calendars of the People's Republic of China. */
     public static HolidayCalendar china() {
         Map<Integer, CalendarYear> years = new TreeMap<>();
-        for (int year : SHIPPED) {
-            years.put(year, shipped("/calendars/cn-" + year + ".csv"));
+        for (int year : BUNDLED_YEARS) {
+            years.put(year, loadBundled("/calendars/cn-" + year + ".csv"));
         }
         return new HolidayCalendar(years);
     }
@@ -42,36 +42,36 @@ public final class HolidayCalendar {
     /**
      * Returns a copy in which the office's own calendar files override the bundled years.
      *
-     * @param folder contains {@code *.csv} files in the format of the bundled ones
+     * @param directory contains {@code *.csv} files in the format of the bundled ones
      * @param signed tests whether trusted officers have signed a file's current content
-     * @throws BadCalendarException if a file is malformed or unsigned, or two files cover the same year
+     * @throws InvalidCalendarException if a file is malformed or unsigned, or two files cover the same year
      * @throws UncheckedIOException if the directory or a file cannot be read; the message contains the path
      */
-    public HolidayCalendar with(Path folder, Predicate<CalendarFile> signed) {
-        Map<Integer, CalendarYear> own = new TreeMap<>();
-        for (Path file : files(folder)) {
+    public HolidayCalendar withOverrides(Path directory, Predicate<CalendarFile> signed) {
+        Map<Integer, CalendarYear> overrides = new TreeMap<>();
+        for (Path file : listFiles(directory)) {
             CalendarYear year = CalendarYear.parse(file.toString(), read(file));
             if (!signed.test(year.file())) {
-                throw new BadCalendarException(
+                throw new InvalidCalendarException(
                         file.toString(), 1, "the file is not signed by two current officers, or was modified after signing");
             }
-            if (own.put(year.year(), year) != null) {
-                throw new BadCalendarException(
+            if (overrides.put(year.year(), year) != null) {
+                throw new InvalidCalendarException(
                         file.toString(), 1, "another file in this directory covers " + year.year() + " too; remove one of them");
             }
         }
         Map<Integer, CalendarYear> merged = new TreeMap<>(years);
-        merged.putAll(own);
+        merged.putAll(overrides);
         return new HolidayCalendar(merged);
     }
 
-    private static List<Path> files(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> listFiles(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(path -> path.toString().endsWith(".csv"))
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the calendar directory " + folder, e);
+            throw new UncheckedIOException("cannot read the calendar directory " + directory, e);
         }
     }
 
@@ -89,13 +89,13 @@ public final class HolidayCalendar {
     }
 
     /** Returns the last day covered by the calendar. */
-    public LocalDate last() {
+    public LocalDate lastDay() {
         return LocalDate.of(Collections.max(years.keySet()), 12, 31);
     }
 
     /** @throws NoCalendarException if the year has no file */
     public boolean isWorkingDay(LocalDate day) {
-        return switch (year(day).exceptions().get(day)) {
+        return switch (requireYear(day).exceptions().get(day)) {
             case HOLIDAY -> false;
             case WORKDAY -> true;
             case null -> isWeekday(day);
@@ -107,7 +107,7 @@ public final class HolidayCalendar {
      *
      * @throws NoCalendarException if the year has no file
      */
-    public boolean isUnusual(LocalDate day) {
+    public boolean isException(LocalDate day) {
         return isWorkingDay(day) != isWeekday(day);
     }
 
@@ -121,7 +121,7 @@ public final class HolidayCalendar {
      * @throws NoCalendarException if the year has no file
      */
     public String hash(LocalDate day) {
-        return year(day).file().hash();
+        return requireYear(day).file().hash();
     }
 
     /**
@@ -130,10 +130,10 @@ public final class HolidayCalendar {
      * @throws NoCalendarException if the year has no file
      */
     public boolean isProvisional(LocalDate day) {
-        return year(day).provisional();
+        return requireYear(day).provisional();
     }
 
-    private CalendarYear year(LocalDate day) {
+    private CalendarYear requireYear(LocalDate day) {
         CalendarYear year = years.get(day.getYear());
         if (year == null) {
             throw new NoCalendarException(day.getYear());
@@ -141,7 +141,7 @@ public final class HolidayCalendar {
         return year;
     }
 
-    private static CalendarYear shipped(String resource) {
+    private static CalendarYear loadBundled(String resource) {
         try (InputStream in = HolidayCalendar.class.getResourceAsStream(resource)) {
             return CalendarYear.parse(resource, in.readAllBytes());
         } catch (IOException e) {

@@ -16,10 +16,10 @@ public final class LegalClock {
     public static final ZoneId SHANGHAI = ZoneId.of("Asia/Shanghai");
 
     /** The office's default closing time. */
-    public static final LocalTime CLOSING = LocalTime.of(18, 0);
+    public static final LocalTime DEFAULT_CLOSING_TIME = LocalTime.of(18, 0);
 
     /** The rule for a period of calendar days that ends on a non-working day. */
-    public enum Roll {
+    public enum Rollover {
         /** The period ends on that day. */
         NONE,
         /** The period ends on the next working day (民法典 Art 203). */
@@ -28,17 +28,17 @@ public final class LegalClock {
 
     private final HolidayCalendar calendar;
     private final ZoneId zone;
-    private final LocalTime closing;
+    private final LocalTime closingTime;
 
-    public LegalClock(HolidayCalendar calendar, ZoneId zone, LocalTime closing) {
+    public LegalClock(HolidayCalendar calendar, ZoneId zone, LocalTime closingTime) {
         this.calendar = calendar;
         this.zone = zone;
-        this.closing = closing;
+        this.closingTime = closingTime;
     }
 
     /** Returns a calculator for the bundled Chinese calendars, Asia/Shanghai, closing at 18:00. */
     public static LegalClock china() {
-        return new LegalClock(HolidayCalendar.china(), SHANGHAI, CLOSING);
+        return new LegalClock(HolidayCalendar.china(), SHANGHAI, DEFAULT_CLOSING_TIME);
     }
 
     public HolidayCalendar calendar() {
@@ -49,12 +49,12 @@ public final class LegalClock {
         return zone;
     }
 
-    public LocalTime closing() {
-        return closing;
+    public LocalTime closingTime() {
+        return closingTime;
     }
 
     /** Returns the date of an instant in the office's time zone. */
-    public LocalDate day(Instant instant) {
+    public LocalDate toLocalDate(Instant instant) {
         return LocalDate.ofInstant(instant, zone);
     }
 
@@ -65,8 +65,8 @@ public final class LegalClock {
      * @param days 1 or more
      * @throws NoCalendarException if the period reaches a year without a calendar
      */
-    public Deadline workingDays(Instant from, int days) {
-        return end(from, new Limit(days, Limit.Kind.WORKING), List.of());
+    public LegalDeadline workingDays(Instant from, int days) {
+        return deadline(from, new TimeLimit(days, TimeLimit.Kind.WORKING), List.of());
     }
 
     /**
@@ -76,8 +76,8 @@ public final class LegalClock {
      * @param days 1 or more
      * @throws NoCalendarException if the last day is in a year without a calendar
      */
-    public Deadline calendarDays(Instant from, int days, Roll roll) {
-        return end(from, new Limit(days, roll == Roll.NONE ? Limit.Kind.CALENDAR : Limit.Kind.ROLLED), List.of());
+    public LegalDeadline calendarDays(Instant from, int days, Rollover rollover) {
+        return deadline(from, new TimeLimit(days, rollover == Rollover.NONE ? TimeLimit.Kind.CALENDAR : TimeLimit.Kind.ROLLED), List.of());
     }
 
     /**
@@ -87,51 +87,51 @@ public final class LegalClock {
      * @param from the triggering event; its day is not counted
      * @throws NoCalendarException if a required year has no calendar
      */
-    public Deadline end(Instant from, Limit limit, List<Pause> pauses) {
+    public LegalDeadline deadline(Instant from, TimeLimit limit, List<PauseInterval> pauses) {
         boolean provisional = false;
-        LocalDate day = day(from);
+        LocalDate day = toLocalDate(from);
         for (int counted = 0; counted < limit.days(); ) {
             day = day.plusDays(1);
-            counted += counts(day, limit.kind(), pauses) ? 1 : 0;
-            provisional |= limit.kind() == Limit.Kind.WORKING && calendar.isProvisional(day);
+            counted += isCounted(day, limit.kind(), pauses) ? 1 : 0;
+            provisional |= limit.kind() == TimeLimit.Kind.WORKING && calendar.isProvisional(day);
         }
         provisional |= calendar.isProvisional(day);
-        while (limit.kind() == Limit.Kind.ROLLED && !counts(day, Limit.Kind.WORKING, pauses)) {
+        while (limit.kind() == TimeLimit.Kind.ROLLED && !isCounted(day, TimeLimit.Kind.WORKING, pauses)) {
             day = day.plusDays(1);
             provisional |= calendar.isProvisional(day);
         }
-        return new Deadline(day, close(day), provisional);
+        return new LegalDeadline(day, closingTimeOn(day), provisional);
     }
 
     /** Returns the days remaining in a limit, including today until the office closes. */
-    public int left(Instant from, Limit limit, List<Pause> pauses, Instant now) {
-        int left = limit.days();
-        for (LocalDate day = day(from).plusDays(1); left > 0 && close(day).isBefore(now); day = day.plusDays(1)) {
-            left -= counts(day, limit.kind(), pauses) ? 1 : 0;
+    public int remainingDays(Instant from, TimeLimit limit, List<PauseInterval> pauses, Instant now) {
+        int remaining = limit.days();
+        for (LocalDate day = toLocalDate(from).plusDays(1); remaining > 0 && closingTimeOn(day).isBefore(now); day = day.plusDays(1)) {
+            remaining -= isCounted(day, limit.kind(), pauses) ? 1 : 0;
         }
-        return left;
+        return remaining;
     }
 
     /**
      * Returns the start of the last {@code workingDays} working days up to {@code end}, or {@code from} if fewer
      * working days follow that date.
      */
-    public Instant lastDays(Instant from, Instant end, int workingDays) {
-        int wanted = workingDays;
-        for (LocalDate day = day(end); day.isAfter(day(from)); day = day.minusDays(1)) {
-            if (calendar.isWorkingDay(day) && --wanted == 0) {
+    public Instant startOfLastDays(Instant from, Instant end, int workingDays) {
+        int remaining = workingDays;
+        for (LocalDate day = toLocalDate(end); day.isAfter(toLocalDate(from)); day = day.minusDays(1)) {
+            if (calendar.isWorkingDay(day) && --remaining == 0) {
                 return day.atStartOfDay(zone).toInstant();
             }
         }
         return from;
     }
 
-    private boolean counts(LocalDate day, Limit.Kind kind, List<Pause> pauses) {
-        return (kind != Limit.Kind.WORKING || calendar.isWorkingDay(day))
-                && pauses.stream().noneMatch(pause -> pause.covers(close(day)));
+    private boolean isCounted(LocalDate day, TimeLimit.Kind kind, List<PauseInterval> pauses) {
+        return (kind != TimeLimit.Kind.WORKING || calendar.isWorkingDay(day))
+                && pauses.stream().noneMatch(pause -> pause.covers(closingTimeOn(day)));
     }
 
-    private Instant close(LocalDate day) {
-        return day.atTime(closing).atZone(zone).toInstant();
+    private Instant closingTimeOn(LocalDate day) {
+        return day.atTime(closingTime).atZone(zone).toInstant();
     }
 }

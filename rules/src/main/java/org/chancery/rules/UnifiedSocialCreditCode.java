@@ -22,7 +22,7 @@ public record UnifiedSocialCreditCode(String value) {
     private static final int SERIAL_CHARACTERS = 7;
 
     /** The reason a string is not a valid credit code. The first that applies is reported. */
-    public enum Fault {
+    public enum ValidationError {
         /** Not 18 characters. */
         LENGTH,
         /** A character outside the alphabet, or a division that is not six digits. */
@@ -35,34 +35,34 @@ public record UnifiedSocialCreditCode(String value) {
 
     /** @throws IllegalArgumentException if the value is not a valid credit code */
     public UnifiedSocialCreditCode {
-        fault(value).ifPresent(fault -> {
-            throw new IllegalArgumentException("not a unified social credit code: " + fault);
+        validate(value).ifPresent(error -> {
+            throw new IllegalArgumentException("not a unified social credit code: " + error);
         });
     }
 
     /** Returns the first validation error, or empty if the code is valid. Lower case is rejected. */
-    public static Optional<Fault> fault(String text) {
+    public static Optional<ValidationError> validate(String text) {
         if (text.length() != LENGTH) {
-            return Optional.of(Fault.LENGTH);
+            return Optional.of(ValidationError.LENGTH);
         }
         if (text.chars().anyMatch(c -> ALPHABET.indexOf(c) < 0)
                 || text.substring(2, 8).chars().anyMatch(c -> c > '9')) {
-            return Optional.of(Fault.CHARACTER);
+            return Optional.of(ValidationError.CHARACTER);
         }
-        if (!checks(text)) {
-            return Optional.of(Fault.CHECK_CHARACTER);
+        if (!hasValidCheckCharacter(text)) {
+            return Optional.of(ValidationError.CHECK_CHARACTER);
         }
         return OrganisationCode.isValid(text.substring(8, 17))
                 ? Optional.empty()
-                : Optional.of(Fault.ORGANISATION_CODE);
+                : Optional.of(ValidationError.ORGANISATION_CODE);
     }
 
     public static boolean isValid(String text) {
-        return fault(text).isEmpty();
+        return validate(text).isEmpty();
     }
 
     /** Returns whether the check character matches. This alone does not make the code valid. */
-    static boolean checks(String text) {
+    static boolean hasValidCheckCharacter(String text) {
         return text.charAt(LENGTH - 1) == checkCharacter(text);
     }
 
@@ -89,7 +89,7 @@ public record UnifiedSocialCreditCode(String value) {
      * @throws IllegalArgumentException if a part is malformed or the block is exhausted
      */
     public static UnifiedSocialCreditCode issue(String registrar, String division, char block, long serial) {
-        String head = registrar + division + block + serialText(serial);
+        String head = registrar + division + block + encodeSerial(serial);
         if (head.length() != LENGTH - 2) {
             throw new IllegalArgumentException("registrar must have 2 characters and division 6: " + registrar + division);
         }
@@ -97,7 +97,7 @@ public record UnifiedSocialCreditCode(String value) {
         return new UnifiedSocialCreditCode(body + checkCharacter(body));
     }
 
-    private static String serialText(long serial) {
+    private static String encodeSerial(long serial) {
         char[] text = new char[SERIAL_CHARACTERS];
         long rest = serial;
         for (int i = SERIAL_CHARACTERS - 1; i >= 0; i--) {

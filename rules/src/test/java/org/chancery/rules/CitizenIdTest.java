@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.LocalDate;
-import org.chancery.rules.CitizenId.Fault;
+import org.chancery.rules.CitizenId.ValidationError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +27,7 @@ class CitizenIdTest {
                 "440524188001010014"
             })
     void acceptsNumbersOfTheStandard(String number) {
-        assertThat(CitizenId.fault(number, TODAY)).isEmpty();
+        assertThat(CitizenId.validate(number, TODAY)).isEmpty();
     }
 
     @ParameterizedTest
@@ -47,16 +47,16 @@ class CitizenIdTest {
         "91650100MA7WK3TX0N, CHARACTER",
         "'', LENGTH"
     })
-    void namesWhatIsWrong(String text, Fault fault) {
-        assertThat(CitizenId.fault(text, TODAY)).contains(fault);
+    void reportsTheKindOfError(String text, ValidationError fault) {
+        assertThat(CitizenId.validate(text, TODAY)).contains(fault);
     }
 
     @Test
-    void theDayOfBirthItselfIsNotInTheFuture() {
+    void dayOfBirthItselfIsNotInTheFuture() {
         String body = "65010220261123451";
         String number = body + CitizenId.checkCharacter(body + "0");
-        assertThat(CitizenId.fault(number, TODAY)).isEmpty();
-        assertThat(CitizenId.fault(number, TODAY.minusDays(1))).contains(Fault.FUTURE_BIRTH);
+        assertThat(CitizenId.validate(number, TODAY)).isEmpty();
+        assertThat(CitizenId.validate(number, TODAY.minusDays(1))).contains(ValidationError.FUTURE_BIRTH);
     }
 
     @Test

@@ -20,32 +20,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests calendar files supplied by an office. */
 class HolidayCalendarTest {
 
-    private static final String HEAD = "# year: 2027\n# status: official\nday,kind,note\n";
+    private static final String HEADER = "# year: 2027\n# status: official\nday,kind,note\n";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private HolidayCalendar own() {
-        return TestCalendar.calendar().with(folder, file -> true);
+    private HolidayCalendar loadCalendar() {
+        return TestCalendar.calendar().withOverrides(directory, file -> true);
     }
 
     @Test
-    void whatCanBeCountedEndsWithItsLastYear() throws IOException {
-        assertThat(own().last()).isEqualTo(LocalDate.of(2028, 12, 31));
-        Files.writeString(folder.resolve("cn-2029.csv"), HEAD.replace("2027", "2029") + "2029-01-03,holiday,元旦\n");
-        assertThat(own().last()).isEqualTo(LocalDate.of(2029, 12, 31));
+    void calendarEndsWithItsLastYear() throws IOException {
+        assertThat(loadCalendar().lastDay()).isEqualTo(LocalDate.of(2028, 12, 31));
+        Files.writeString(directory.resolve("cn-2029.csv"), HEADER.replace("2027", "2029") + "2029-01-03,holiday,元旦\n");
+        assertThat(loadCalendar().lastDay()).isEqualTo(LocalDate.of(2029, 12, 31));
     }
 
     @Test
     void anOfficeReplacesAYear() throws IOException {
         Files.writeString(
-                folder.resolve("cn-2027.csv"),
-                "\uFEFF" + HEAD.replace("\n", "\r\n") + "2027-01-01,holiday,元旦\r\n2027-01-02,workday,test\r\n");
-        LegalClock replaced = new LegalClock(own(), LegalClock.SHANGHAI, LegalClock.CLOSING);
-        Deadline due = replaced.workingDays(Instant.parse("2026-12-31T01:00:00Z"), 1);
+                directory.resolve("cn-2027.csv"),
+                "\uFEFF" + HEADER.replace("\n", "\r\n") + "2027-01-01,holiday,元旦\r\n2027-01-02,workday,test\r\n");
+        LegalClock replaced = new LegalClock(loadCalendar(), LegalClock.SHANGHAI, LegalClock.DEFAULT_CLOSING_TIME);
+        LegalDeadline due = replaced.workingDays(Instant.parse("2026-12-31T01:00:00Z"), 1);
         assertThat(due.day()).isEqualTo(LocalDate.of(2027, 1, 2));
         assertThat(due.provisional()).isFalse();
-        assertThat(own().isProvisional(LocalDate.of(2026, 1, 1)))
+        assertThat(loadCalendar().isProvisional(LocalDate.of(2026, 1, 1)))
                 .as("other years are unchanged")
                 .isFalse();
     }
@@ -60,10 +60,10 @@ class HolidayCalendarTest {
                 "2027-01-01,holiday|day,kind,note",
                 "2027年1月1日,holiday,x|is no day",
             })
-    void aBadLineIsNamed(String row, String problem) throws IOException {
-        Path file = Files.writeString(folder.resolve("cn-2027.csv"), HEAD + row + "\n");
-        assertThatThrownBy(this::own)
-                .isInstanceOfSatisfying(BadCalendarException.class, bad -> {
+    void invalidLineIsReported(String row, String problem) throws IOException {
+        Path file = Files.writeString(directory.resolve("cn-2027.csv"), HEADER + row + "\n");
+        assertThatThrownBy(this::loadCalendar)
+                .isInstanceOfSatisfying(InvalidCalendarException.class, bad -> {
                     assertThat(bad.file()).isEqualTo(file.toString());
                     assertThat(bad.line()).isEqualTo(4);
                 })
@@ -80,41 +80,41 @@ class HolidayCalendarTest {
         "'# year: 2027\n# status: official\nday,kind,note', 3, without naming a day",
         "'# year: 2027\n# status: official\n2027-01-01,holiday,x\n2027-01-01,workday,x', 4, appears twice",
     })
-    void aBadHeadIsNamed(String text, int line, String problem) throws IOException {
-        Files.writeString(folder.resolve("a.csv"), text.replace("\\n", "\n"));
-        assertThatThrownBy(this::own)
+    void invalidHeaderIsReported(String text, int line, String problem) throws IOException {
+        Files.writeString(directory.resolve("a.csv"), text.replace("\\n", "\n"));
+        assertThatThrownBy(this::loadCalendar)
                 .isInstanceOfSatisfying(
-                        BadCalendarException.class,
+                        InvalidCalendarException.class,
                         bad -> assertThat(bad.line()).isEqualTo(line))
                 .hasMessageContaining(problem);
     }
 
     @Test
-    void whatASpreadsheetSavedInAnotherCodingIsNamed() throws IOException {
-        Files.write(folder.resolve("cn-2027.csv"), (HEAD + "2027-01-01,holiday,元旦\n").getBytes(Charset.forName("GBK")));
-        assertThatThrownBy(this::own)
-                .isInstanceOf(BadCalendarException.class)
+    void wrongEncodingIsReported() throws IOException {
+        Files.write(directory.resolve("cn-2027.csv"), (HEADER + "2027-01-01,holiday,元旦\n").getBytes(Charset.forName("GBK")));
+        assertThatThrownBy(this::loadCalendar)
+                .isInstanceOf(InvalidCalendarException.class)
                 .hasMessageContaining("line 4")
                 .hasMessageContaining("UTF-8");
-        byte[] cut = (HEAD + "2027-01-01,holiday,元").getBytes(StandardCharsets.UTF_8);
-        Files.write(folder.resolve("cn-2027.csv"), Arrays.copyOf(cut, cut.length - 1));
-        assertThatThrownBy(this::own).isInstanceOf(BadCalendarException.class).hasMessageContaining("line 4");
+        byte[] cut = (HEADER + "2027-01-01,holiday,元").getBytes(StandardCharsets.UTF_8);
+        Files.write(directory.resolve("cn-2027.csv"), Arrays.copyOf(cut, cut.length - 1));
+        assertThatThrownBy(this::loadCalendar).isInstanceOf(InvalidCalendarException.class).hasMessageContaining("line 4");
     }
 
     @Test
-    void twoFilesOfOneYearAreNotGuessedBetween() throws IOException {
-        Files.writeString(folder.resolve("a.csv"), HEAD + "2027-01-01,holiday,x\n");
-        Files.writeString(folder.resolve("b.csv"), HEAD + "2027-01-02,holiday,x\n");
-        assertThatThrownBy(this::own)
-                .isInstanceOf(BadCalendarException.class)
+    void twoFilesForOneYearAreRejected() throws IOException {
+        Files.writeString(directory.resolve("a.csv"), HEADER + "2027-01-01,holiday,x\n");
+        Files.writeString(directory.resolve("b.csv"), HEADER + "2027-01-02,holiday,x\n");
+        assertThatThrownBy(this::loadCalendar)
+                .isInstanceOf(InvalidCalendarException.class)
                 .hasMessageContaining("b.csv")
                 .hasMessageContaining("2027 too");
     }
 
     @Test
-    void aFolderThatIsNotThereIsNamed() {
-        Path missing = folder.resolve("missing");
-        assertThatThrownBy(() -> TestCalendar.calendar().with(missing, file -> true))
+    void missingDirectoryIsReported() {
+        Path missing = directory.resolve("missing");
+        assertThatThrownBy(() -> TestCalendar.calendar().withOverrides(missing, file -> true))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining(missing.toString());
     }

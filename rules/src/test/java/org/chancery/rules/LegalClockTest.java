@@ -9,7 +9,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
-import org.chancery.rules.LegalClock.Roll;
+import org.chancery.rules.LegalClock.Rollover;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,8 +44,8 @@ class LegalClockTest {
     }
 
     @Test
-    void aPeriodEndsWhenTheOfficeCloses() {
-        Deadline due = clock.workingDays(shanghai("2026-11-23T09:00"), 1);
+    void periodEndsWhenTheOfficeCloses() {
+        LegalDeadline due = clock.workingDays(shanghai("2026-11-23T09:00"), 1);
         assertThat(due.at()).isEqualTo(Instant.parse("2026-11-24T10:00:00Z"));
         assertThat(due.provisional()).isFalse();
         LegalClock urumqi = new LegalClock(TestCalendar.calendar(), ZoneId.of("Asia/Urumqi"), LocalTime.of(17, 30));
@@ -54,10 +54,10 @@ class LegalClockTest {
     }
 
     @Test
-    void theZoneDecidesWhichDayItIs() {
+    void zoneDecidesWhichDayItIs() {
         Instant lateSundayInUtc = Instant.parse("2026-11-22T16:30:00Z");
         assertThat(clock.workingDays(lateSundayInUtc, 1).day()).isEqualTo(LocalDate.of(2026, 11, 24));
-        LegalClock utc = new LegalClock(TestCalendar.calendar(), ZoneId.of("UTC"), LegalClock.CLOSING);
+        LegalClock utc = new LegalClock(TestCalendar.calendar(), ZoneId.of("UTC"), LegalClock.DEFAULT_CLOSING_TIME);
         assertThat(utc.workingDays(lateSundayInUtc, 1).day()).isEqualTo(LocalDate.of(2026, 11, 23));
     }
 
@@ -71,7 +71,7 @@ class LegalClockTest {
         "2026-09-28T09:00, 3, NEXT_WORKING_DAY, 2026-10-08",
         "2026-10-07T09:00, 3, NEXT_WORKING_DAY, 2026-10-10"
     })
-    void countsCalendarDays(String from, int days, Roll roll, LocalDate due) {
+    void countsCalendarDays(String from, int days, Rollover roll, LocalDate due) {
         assertThat(clock.calendarDays(shanghai(from), days, roll).day()).isEqualTo(due);
     }
 
@@ -93,10 +93,10 @@ class LegalClockTest {
         "3, ROLLED, 2026-11-30T09:00, 2026-12-05T09:00, 2026-12-07, it rolls past a pause and the next weekend",
         "3, ROLLED, 2026-11-30T18:01, 2026-12-03T09:00, 2026-11-30, paused after the deadline"
     })
-    void aPeriodNeitherCountsNorEndsOnAPausedDay(
-            int days, Limit.Kind kind, String pausedFrom, String pausedUntil, LocalDate due, String why) {
-        List<Pause> pauses = List.of(new Pause(shanghai(pausedFrom), shanghai(pausedUntil)));
-        Deadline deadline = clock.end(shanghai("2026-11-25T09:00"), new Limit(days, kind), pauses);
+    void periodNeitherCountsNorEndsOnAPausedDay(
+            int days, TimeLimit.Kind kind, String pausedFrom, String pausedUntil, LocalDate due, String why) {
+        List<PauseInterval> pauses = List.of(new PauseInterval(shanghai(pausedFrom), shanghai(pausedUntil)));
+        LegalDeadline deadline = clock.deadline(shanghai("2026-11-25T09:00"), new TimeLimit(days, kind), pauses);
         assertThat(deadline.day()).as(why).isEqualTo(due);
     }
 
@@ -107,17 +107,17 @@ class LegalClockTest {
                 .hasMessage("no calendar for 2029");
         assertThatThrownBy(() -> clock.workingDays(shanghai("2024-12-30T09:00"), 1))
                 .hasMessage("no calendar for 2024");
-        assertThatThrownBy(() -> clock.calendarDays(shanghai("2028-12-30T09:00"), 15, Roll.NONE))
+        assertThatThrownBy(() -> clock.calendarDays(shanghai("2028-12-30T09:00"), 15, Rollover.NONE))
                 .hasMessage("no calendar for 2029");
         assertThatThrownBy(() -> clock.workingDays(shanghai("2026-11-23T09:00"), 0))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void saysWhenItRestsOnAProvisionalCalendar() {
+    void reportsUseOfAProvisionalCalendar() {
         assertThat(clock.workingDays(shanghai("2026-12-31T09:00"), 1))
-                .isEqualTo(new Deadline(LocalDate.of(2027, 1, 4), Instant.parse("2027-01-04T10:00:00Z"), true));
-        assertThat(clock.calendarDays(shanghai("2026-12-30T09:00"), 1, Roll.NONE)
+                .isEqualTo(new LegalDeadline(LocalDate.of(2027, 1, 4), Instant.parse("2027-01-04T10:00:00Z"), true));
+        assertThat(clock.calendarDays(shanghai("2026-12-30T09:00"), 1, Rollover.NONE)
                         .provisional())
                 .isFalse();
     }

@@ -25,7 +25,7 @@ class ShippedCalendarsTest {
     @Test
     void everyFileIsLoadedAndNoYearIsMissing() throws IOException {
         List<Integer> years =
-                IntStream.rangeClosed(2025, shipped.last().getYear()).boxed().toList();
+                IntStream.rangeClosed(2025, shipped.lastDay().getYear()).boxed().toList();
         assertThat(shipped.years()).containsExactlyInAnyOrderElementsOf(years);
         try (Stream<Path> files = Files.list(Path.of("src/main/resources/calendars"))) {
             assertThat(files.map(file -> file.getFileName().toString()))

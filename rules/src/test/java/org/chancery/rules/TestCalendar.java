@@ -45,7 +45,7 @@ public final class TestCalendar {
 
     /** A legal clock on {@link #calendar()}, with the default time zone and closing time. */
     public static LegalClock legalClock() {
-        return new LegalClock(calendar(), LegalClock.SHANGHAI, LegalClock.CLOSING);
+        return new LegalClock(calendar(), LegalClock.SHANGHAI, LegalClock.DEFAULT_CLOSING_TIME);
     }
 
     /** Like {@link #calendar()}, but always covers the next two years. For tests that must run on the system clock. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.Set;
-import org.chancery.rules.UnifiedSocialCreditCode.Fault;
+import org.chancery.rules.UnifiedSocialCreditCode.ValidationError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,7 +28,7 @@ class UnifiedSocialCreditCodeTest {
                 "91350100M000100Y43"
             })
     void acceptsCodesOfTheStandard(String code) {
-        assertThat(UnifiedSocialCreditCode.fault(code)).isEmpty();
+        assertThat(UnifiedSocialCreditCode.validate(code)).isEmpty();
         assertThat(new UnifiedSocialCreditCode(code)).hasToString(code);
     }
 
@@ -46,17 +46,17 @@ class UnifiedSocialCreditCodeTest {
         "'', LENGTH",
         "９１650100MA7WK3TX0N, CHARACTER"
     })
-    void namesWhatIsWrong(String text, Fault fault) {
-        assertThat(UnifiedSocialCreditCode.fault(text)).contains(fault);
+    void reportsTheKindOfError(String text, ValidationError fault) {
+        assertThat(UnifiedSocialCreditCode.validate(text)).contains(fault);
     }
 
     /** A citizen number can pass both checksums, but its embedded organisation code is invalid. */
     @Test
-    void aCitizenNumberIsNoCreditCode() {
+    void citizenNumberIsNoCreditCode() {
         String number = "440305198301010015";
         assertThat(CitizenId.isValid(number, LocalDate.of(2026, 11, 23))).isTrue();
-        assertThat(UnifiedSocialCreditCode.checks(number)).isTrue();
-        assertThat(UnifiedSocialCreditCode.fault(number)).contains(Fault.ORGANISATION_CODE);
+        assertThat(UnifiedSocialCreditCode.hasValidCheckCharacter(number)).isTrue();
+        assertThat(UnifiedSocialCreditCode.validate(number)).contains(ValidationError.ORGANISATION_CODE);
     }
 
     /**
@@ -64,7 +64,7 @@ class UnifiedSocialCreditCodeTest {
      * fails on the standard's own example.
      */
     @Test
-    void theRuleAsCopiedAboutIsWrong() {
+    void widelyCopiedCheckRuleIsWrong() {
         String standard = "91350100M000100Y43";
         assertThat(wrongCheckCharacter(standard)).isNotEqualTo('3');
         assertThat(UnifiedSocialCreditCode.checkCharacter(standard)).isEqualTo('3');
@@ -85,14 +85,14 @@ class UnifiedSocialCreditCodeTest {
         Set<String> seen = new HashSet<>();
         for (long serial = 0; serial < 5_000; serial++) {
             UnifiedSocialCreditCode code = UnifiedSocialCreditCode.issue("91", "650102", 'M', serial);
-            assertThat(UnifiedSocialCreditCode.fault(code.value())).isEmpty();
+            assertThat(UnifiedSocialCreditCode.validate(code.value())).isEmpty();
             assertThat(code.value()).startsWith("91650102M");
             assertThat(seen.add(code.value())).isTrue();
         }
     }
 
     @Test
-    void refusesToIssueBeyondTheBlockOrFromPartsThatDoNotFit() {
+    void rejectsToIssueBeyondTheBlockOrFromPartsThatDoNotFit() {
         long last = (long) Math.pow(31, 7) - 1;
         assertThat(UnifiedSocialCreditCode.issue("91", "650102", 'M', last).value())
                 .startsWith("91650102MYYYYYYY");
@@ -108,7 +108,7 @@ class UnifiedSocialCreditCodeTest {
 
     /** The two checksums together detect every single wrong character and every adjacent transposition. */
     @Test
-    void catchesEverySingleSlip() {
+    void catchesEverySingleCharacterError() {
         String good = "91650100MA7WK3TX0N";
         for (int i = 0; i < good.length(); i++) {
             for (char c : UnifiedSocialCreditCode.ALPHABET.toCharArray()) {

@@ -3,8 +3,8 @@ package org.chancery.testkit;
 import java.util.Set;
 
 /**
- * JUnit tags of the slow test suites, for example {@code @Tag(Suite.CLUSTER)} on a class or a method. A test has at most
- * one of them. A test with none is in the fast tier.
+ * JUnit tags of the slow test suites, for example {@code @Tag(Suite.CLUSTER)} on a class or a method. A test has at
+ * most one of them. A test with none is in the fast tier.
  */
 public final class Suite {
 

@@ -33,8 +33,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
  *
  * <ol>
  *   <li>A test in the fast tier uses no expensive fixture, unless it has {@link KeepInFastTier}. Expensive are child
- *       processes, most {@link Tool}s, and the constructors and static methods of the classes that the module names. Calls
- *       are followed from the test and its setup methods through the module's other test classes.
+ *       processes, most {@link Tool}s, and the constructors and static methods of the classes that the module names.
+ *       Calls are followed from the test and its setup methods through the module's other test classes.
  *   <li>A test is in at most one {@link Suite}.
  *   <li>A test is skipped only through {@link Requires}.
  * </ol>

@@ -30,8 +30,8 @@ final class ToolLocator {
     }
 
     /**
-     * Needs one directory with all of the server's programs, so a few links to them on {@code PATH} are not enough. Debian
-     * keeps them off {@code PATH}, in one directory per major version.
+     * Needs one directory with all of the server's programs, so a few links to them on {@code PATH} are not enough.
+     * Debian keeps them off {@code PATH}, in one directory per major version.
      */
     static Optional<Path> postgresql() {
         return program("initdb")

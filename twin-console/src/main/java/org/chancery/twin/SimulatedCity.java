@@ -5,18 +5,18 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.twin.simulation.Presence;
-import org.chancery.twin.simulation.Simulation;
+import org.chancery.twin.simulation.SimulationRunner;
+import org.chancery.twin.simulation.CitySimulation;
 
 /**
  * A running simulation of the {@link SyntheticCity} (ADR 0051). On the journal's leader, its devices report and receive
- * commands through an {@link Uplink}, like real ones. A rush hour starts immediately and repeats hourly. The first smog
- * arrives two hours after the city's entities were first stored. Thread-safe.
+ * commands through an {@link DeviceUplink}, like real ones. A rush hour starts immediately and repeats hourly. The
+ * first smog arrives two hours after the city's entities were first stored. Thread-safe.
  */
-public final class SimulatedCity implements Forecasts, AutoCloseable {
+public final class SimulatedCity implements TrafficForecastService, AutoCloseable {
 
     /** The length of a rush hour. Without intervention, congestion clears about twenty minutes later. */
-    public static final Duration RUSH = Simulation.RUSH;
+    public static final Duration RUSH_HOUR_DURATION = CitySimulation.RUSH_HOUR_DURATION;
 
     /**
      * @param seed determines the city, the trips and the weather
@@ -26,7 +26,7 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
      */
     public record Setup(long seed, int sensors, boolean congested, boolean live) {}
 
-    public enum Way {
+    public enum TripType {
         /** By car, from one end of the corridor to the other, including via the detour. */
         CORRIDOR,
         /** By car, from one edge of the city to another, crossing the corridor. */
@@ -36,42 +36,42 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
     }
 
     /**
-     * @param setOut relative to the first step; negative for trips already under way then
+     * @param departure relative to the first step; negative for trips already under way then
      * @param seconds the duration, including the wait to enter the city. For an unfinished trip, a lower bound: the
      *     elapsed time plus the remaining roads at their speed limit
      */
-    public record Trip(Way way, Duration setOut, double seconds, boolean finished) {
+    public record Trip(TripType type, Duration departure, double seconds, boolean finished) {
 
         /** Returns the mean duration of the trips of this type, or 0 if there are none. */
-        public static double mean(List<Trip> trips, Way way) {
+        public static double meanSeconds(List<Trip> trips, TripType type) {
             return trips.stream()
-                    .filter(trip -> trip.way == way)
+                    .filter(trip -> trip.type == type)
                     .mapToDouble(Trip::seconds)
                     .average()
                     .orElse(0);
         }
     }
 
-    private final Simulation simulation;
-    private final Optional<Presence> presence;
+    private final CitySimulation simulation;
+    private final Optional<SimulationRunner> runner;
 
-    private SimulatedCity(Simulation simulation, Optional<Presence> presence) {
+    private SimulatedCity(CitySimulation simulation, Optional<SimulationRunner> runner) {
         this.simulation = simulation;
-        this.presence = presence;
+        this.runner = runner;
     }
 
     /**
      * Creates a simulation without a twin, for example as a baseline. It advances only through {@link #step}.
      *
-     * @param folder the directory for SUMO's files; must not be shared with another simulation
+     * @param directory the directory for SUMO's files; must not be shared with another simulation
      */
-    public static SimulatedCity alone(Setup setup, Path folder, Clock clock) {
-        return new SimulatedCity(Simulation.of(setup, new TwinConfig(folder, clock)), Optional.empty());
+    public static SimulatedCity standalone(Setup setup, Path directory, Clock clock) {
+        return new SimulatedCity(CitySimulation.of(setup, new TwinConfig(directory, clock)), Optional.empty());
     }
 
-    static SimulatedCity start(Setup setup, TwinConfig config, Journal journal, Mirror mirror, Intake intake) {
-        Simulation simulation = Simulation.of(setup, config);
-        return new SimulatedCity(simulation, Optional.of(Presence.start(simulation, journal, mirror, intake)));
+    static SimulatedCity start(Setup setup, TwinConfig config, TwinJournal journal, TwinReadModel readModel, IngestService ingest) {
+        CitySimulation simulation = CitySimulation.of(setup, config);
+        return new SimulatedCity(simulation, Optional.of(SimulationRunner.start(simulation, journal, readModel, ingest)));
     }
 
     /**
@@ -83,8 +83,8 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
      * @return the reports sent to the broker; empty on a follower
      * @throws java.io.UncheckedIOException if SUMO fails; the next step restarts it with a new rush hour
      */
-    public List<Uplink.Report> step() {
-        return presence.map(Presence::step).orElseGet(simulation::step);
+    public List<DeviceUplink.Report> step() {
+        return runner.map(SimulationRunner::step).orElseGet(simulation::step);
     }
 
     /**
@@ -92,15 +92,15 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
      * bottleneck.
      *
      * @param tick advances the clock by one second
-     * @throws java.util.NoSuchElementException if the simulation is {@link #alone}
+     * @throws java.util.NoSuchElementException if the simulation is {@link #standalone}
      */
     public void steps(int count, Runnable tick) {
-        presence.orElseThrow().steps(count, tick);
+        runner.orElseThrow().steps(count, tick);
     }
 
-    /** Applies a command directly to a device, as if received over MQTT; see {@link Uplink.Actuator}. */
-    public Optional<String> order(String device, String attribute, String value) {
-        return simulation.order(device, attribute, value);
+    /** Applies a command directly to a device, as if received over MQTT; see {@link DeviceUplink.Actuator}. */
+    public Optional<String> applyCommand(String device, String attribute, String value) {
+        return simulation.applyCommand(device, attribute, value);
     }
 
     /** Returns the active trips and the last 50,000 finished since SUMO started; empty for a recording. */
@@ -109,8 +109,8 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
     }
 
     /** Injects a fault from the next step until the handle is closed. */
-    public AutoCloseable suffer(Mischief mischief) {
-        return simulation.suffer(mischief);
+    public AutoCloseable inject(FaultInjection fault) {
+        return simulation.inject(fault);
     }
 
     @Override
@@ -130,7 +130,7 @@ public final class SimulatedCity implements Forecasts, AutoCloseable {
 
     @Override
     public void close() {
-        presence.ifPresent(Presence::close);
+        runner.ifPresent(SimulationRunner::close);
         simulation.close();
     }
 }

@@ -6,39 +6,39 @@ import java.time.ZoneId;
 import java.util.Optional;
 
 /**
- * @param folder the twin's data directory on this node; all of it can be rebuilt from the ledger, except a generated
+ * @param directory the twin's data directory on this node; all of it can be rebuilt from the ledger, except a generated
  *     broker certificate
  * @param clock the engine's clock
- * @param intake the settings for receiving device messages
+ * @param ingest the settings for receiving device messages
  * @param zone the office's time zone, used for the hours in rule tables
  * @param simulation empty for a real city
- * @param audience the allowed recipients of NGSI-LD notifications
+ * @param notificationPolicy the allowed recipients of NGSI-LD notifications
  */
 public record TwinConfig(
-        Path folder,
+        Path directory,
         Clock clock,
-        IntakeConfig intake,
+        IngestConfig ingest,
         ZoneId zone,
         Optional<SimulatedCity.Setup> simulation,
-        Ngsi.Audience audience) {
+        NgsiService.NotificationPolicy notificationPolicy) {
 
-    public TwinConfig(Path folder, Clock clock) {
-        this(folder, clock, IntakeConfig.USUAL, ZoneId.of("Asia/Shanghai"), Optional.empty(), Ngsi.Audience.NOBODY);
+    public TwinConfig(Path directory, Clock clock) {
+        this(directory, clock, IngestConfig.DEFAULT, ZoneId.of("Asia/Shanghai"), Optional.empty(), NgsiService.NotificationPolicy.NONE);
     }
 
-    public TwinConfig reachedBy(IntakeConfig devices) {
-        return new TwinConfig(folder, clock, devices, zone, simulation, audience);
+    public TwinConfig withIngest(IngestConfig newIngest) {
+        return new TwinConfig(directory, clock, newIngest, zone, simulation, notificationPolicy);
     }
 
-    public TwinConfig in(ZoneId office) {
-        return new TwinConfig(folder, clock, intake, office, simulation, audience);
+    public TwinConfig withZone(ZoneId newZone) {
+        return new TwinConfig(directory, clock, ingest, newZone, simulation, notificationPolicy);
     }
 
-    public TwinConfig simulating(SimulatedCity.Setup setup) {
-        return new TwinConfig(folder, clock, intake, zone, Optional.of(setup), audience);
+    public TwinConfig withSimulation(SimulatedCity.Setup setup) {
+        return new TwinConfig(directory, clock, ingest, zone, Optional.of(setup), notificationPolicy);
     }
 
-    public TwinConfig notifying(Ngsi.Audience subscribers) {
-        return new TwinConfig(folder, clock, intake, zone, simulation, subscribers);
+    public TwinConfig withNotificationPolicy(NgsiService.NotificationPolicy policy) {
+        return new TwinConfig(directory, clock, ingest, zone, simulation, policy);
     }
 }

@@ -7,67 +7,67 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ControlRoom;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
-import org.chancery.twin.ingest.Reception;
-import org.chancery.twin.ngsi.Broker;
-import org.chancery.twin.rdf.CityGraph;
-import org.chancery.twin.register.Registrar;
-import org.chancery.twin.rules.Watch;
-import org.chancery.twin.state.Replica;
-import org.chancery.twin.work.CityTopics;
-import org.chancery.twin.work.Exhibits;
-import org.chancery.twin.work.ReadTheTwin;
-import org.chancery.twin.work.Topic;
-import org.chancery.twin.work.Worker;
+import org.chancery.twin.ingest.IngestPipeline;
+import org.chancery.twin.ngsi.NgsiContextBroker;
+import org.chancery.twin.rdf.JenaKnowledgeGraph;
+import org.chancery.twin.register.GrantImporter;
+import org.chancery.twin.alerting.AlertRuleEngine;
+import org.chancery.twin.projection.TwinJournalReplica;
+import org.chancery.twin.workers.CityJobHandlers;
+import org.chancery.twin.workers.CaseArtifactResolver;
+import org.chancery.twin.workers.TwinReadHandler;
+import org.chancery.twin.workers.TwinJobHandler;
+import org.chancery.twin.workers.TwinJobWorker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Assembles the twin on one node. Components are closed in reverse order, each before its dependencies. */
-public final class TwinNode implements Twin, AutoCloseable {
+public final class TwinNode implements DigitalTwin, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(TwinNode.class);
 
-    private final Deque<AutoCloseable> parts = new ArrayDeque<>();
-    private final Replica replica;
-    private final CityGraph graph;
-    private final Reception reception;
-    private final Optional<SimulatedCity> simulated;
-    private final Watch watch;
-    private final Ngsi ngsi;
-    private final Exhibits exhibits;
+    private final Deque<AutoCloseable> components = new ArrayDeque<>();
+    private final TwinJournalReplica replica;
+    private final JenaKnowledgeGraph graph;
+    private final IngestPipeline ingest;
+    private final Optional<SimulatedCity> simulatedCity;
+    private final AlertRuleEngine ruleEngine;
+    private final NgsiService ngsi;
+    private final CaseArtifactResolver artifacts;
 
     /**
      * Starts the twin, creating the journal's side ledger if needed. If a component fails to start, all are closed.
      *
-     * @throws IntakeConfig.Unusable if the broker cannot start with these settings
+     * @throws IngestConfig.InvalidSettingsException if the broker cannot start with these settings
      */
     public static TwinNode start(TwinConfig config, Engine engine) {
         return new TwinNode(config, engine);
     }
 
     private TwinNode(TwinConfig config, Engine engine) {
-        ControlRoom room = engine.controlRoom();
+        CityServices services = engine.city();
         try {
-            replica = own(Replica.start(
+            replica = register(TwinJournalReplica.start(
                     config,
-                    engine.ledger().sides(),
-                    room.households(),
-                    () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER)));
-            Mirror whole = replica.mirror();
-            exhibits = new Exhibits(engine, whole);
-            graph = own(new CityGraph(replica, mirror(ControlRoom.TWIN)));
-            own(Registrar.start(room.dispatch()::grants, replica, whole));
-            reception = own(listen(config, room, replica));
-            simulated = simulate(config);
-            watch = own(new Watch(config, engine, replica, whole, graph));
-            own(new Worker(engine, replica, topics(config, room)));
-            ngsi = own(new Broker(
+                    engine.ledger().sideLedgers(),
+                    services.households(),
+                    () -> engine.ledgers().add(CityServices.TWIN, TwinJournal.LEDGER)));
+            TwinReadModel unfiltered = replica.readModel();
+            artifacts = new CaseArtifactResolver(engine, unfiltered);
+            graph = register(new JenaKnowledgeGraph(replica, readModel(CityServices.TWIN)));
+            register(GrantImporter.start(services.cityCases()::grants, replica, unfiltered));
+            ingest = register(startIngest(config, services, replica));
+            simulatedCity = startSimulation(config);
+            ruleEngine = register(new AlertRuleEngine(config, engine, replica, unfiltered, graph));
+            register(new TwinJobWorker(engine, replica, createHandlers(config, services)));
+            ngsi = register(new NgsiContextBroker(
                     replica,
-                    replica::mirror,
-                    graph::violations,
-                    engine.ledger().members(),
-                    config.audience(),
+                    replica::readModel,
+                    graph::validate,
+                    engine.ledger().messaging(),
+                    config.notificationPolicy(),
                     config.clock()));
         } catch (RuntimeException | Error e) {
             close();
@@ -75,98 +75,98 @@ public final class TwinNode implements Twin, AutoCloseable {
         }
     }
 
-    private static Reception listen(TwinConfig config, ControlRoom room, Replica replica) {
+    private static IngestPipeline startIngest(TwinConfig config, CityServices services, TwinJournalReplica replica) {
         try {
-            return Reception.open(
-                    config.intake(), config.folder(), room.devices(), replica, replica.mirror(), config.clock());
-        } catch (IllegalStateException settings) {
-            throw new IntakeConfig.Unusable(settings);
+            return IngestPipeline.open(
+                    config.ingest(), config.directory(), services.devices(), replica, replica.readModel(), config.clock());
+        } catch (IllegalStateException e) {
+            throw new IngestConfig.InvalidSettingsException(e);
         }
     }
 
-    private Optional<SimulatedCity> simulate(TwinConfig config) {
+    private Optional<SimulatedCity> startSimulation(TwinConfig config) {
         return config.simulation()
-                .map(setup -> own(SimulatedCity.start(setup, config, replica, replica.mirror(), reception)));
+                .map(setup -> register(SimulatedCity.start(setup, config, replica, replica.readModel(), ingest)));
     }
 
-    private List<Topic> topics(TwinConfig config, ControlRoom room) {
-        Mirror whole = replica.mirror();
-        List<Topic> topics = new ArrayList<>(List.of(new ReadTheTwin(replica::current)));
-        topics.addAll(new CityTopics(replica, whole, graph, reception, forecasts(), config.clock()).all(room));
-        return topics;
+    private List<TwinJobHandler> createHandlers(TwinConfig config, CityServices services) {
+        TwinReadModel unfiltered = replica.readModel();
+        List<TwinJobHandler> handlers = new ArrayList<>(List.of(new TwinReadHandler(replica::requireCurrentReadModel)));
+        handlers.addAll(new CityJobHandlers(replica, unfiltered, graph, ingest, forecasts(), config.clock()).createAll(services));
+        return handlers;
     }
 
-    private Forecasts forecasts() {
-        return simulated.map(Forecasts.class::cast).orElse(Forecasts.WITHOUT_MODEL);
+    private TrafficForecastService forecasts() {
+        return simulatedCity.map(TrafficForecastService.class::cast).orElse(TrafficForecastService.WITHOUT_MODEL);
     }
 
-    public Journal journal() {
+    public TwinJournal journal() {
         return replica;
     }
 
     /** Returns the simulation, or empty for a real city. */
-    public Optional<SimulatedCity> simulated() {
-        return simulated;
+    public Optional<SimulatedCity> simulatedCity() {
+        return simulatedCity;
     }
 
-    public Intake intake() {
-        return reception;
-    }
-
-    @Override
-    public Mirror mirror(Actor actor) {
-        return replica.mirror(actor, Evidence.SHELF::equals);
+    public IngestService ingest() {
+        return ingest;
     }
 
     @Override
-    public Sparql sparql(Actor actor) {
-        mirror(actor);
+    public TwinReadModel readModel(Actor actor) {
+        return replica.readModel(actor, AlertEvidence.COLLECTION::equals);
+    }
+
+    @Override
+    public SparqlService sparql(Actor actor) {
+        readModel(actor);
         return graph.sparql();
     }
 
     @Override
-    public List<Exhibit> exhibits(Actor actor, String caseNumber) {
-        return exhibits.of(actor, caseNumber);
+    public List<CaseArtifact> artifacts(Actor actor, String caseNumber) {
+        return artifacts.resolve(actor, caseNumber);
     }
 
     @Override
-    public Ngsi ngsi() {
+    public NgsiService ngsi() {
         return ngsi;
     }
 
     @Override
-    public Intake.Standing intake(Actor actor) {
-        ControlRoom.mayWatch(actor);
-        return reception.standing();
+    public IngestService.Status ingestStatus(Actor actor) {
+        CityServices.requireReadAccess(actor);
+        return ingest.status();
     }
 
     @Override
-    public Forecasts forecasts(Actor actor) {
-        ControlRoom.mayWatch(actor);
+    public TrafficForecastService forecasts(Actor actor) {
+        CityServices.requireReadAccess(actor);
         return forecasts();
     }
 
     @Override
-    public Map<String, String> brokenTables(Actor actor) {
-        ControlRoom.mayWatch(actor);
-        return watch.troubles();
+    public Map<String, String> ruleTableErrors(Actor actor) {
+        CityServices.requireReadAccess(actor);
+        return ruleEngine.tableErrors();
     }
 
     @Override
     public AutoCloseable onChange(Runnable listener) {
-        return replica.follow(events -> listener.run());
+        return replica.subscribe(events -> listener.run());
     }
 
-    private <T extends AutoCloseable> T own(T part) {
-        parts.push(part);
-        return part;
+    private <T extends AutoCloseable> T register(T component) {
+        components.push(component);
+        return component;
     }
 
     @Override
     public void close() {
-        while (!parts.isEmpty()) {
+        while (!components.isEmpty()) {
             try {
-                parts.pop().close();
+                components.pop().close();
             } catch (Exception e) {
                 LOG.warn("Failed to close a twin component", e);
             }

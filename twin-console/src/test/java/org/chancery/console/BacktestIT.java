@@ -12,10 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.console.workbench.Tab;
+import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Drafts;
-import org.chancery.engine.Edition;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -39,32 +39,32 @@ class BacktestIT {
             <bpmn:sequenceFlow id="f-pre-checked" sourceRef="preCheck" targetRef="register" />
             </bpmn:process>""";
 
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
 
     @Test
-    void anAnalystSeesWhomADraftWouldHaveAffectedAndAnApplicantWhyTheirCaseWasDecidedSo(@TempDir Path data)
+    void analystSeesWhomADraftWouldHaveAffectedAndAnApplicantWhyTheirCaseWasDecidedSo(@TempDir Path data)
             throws IOException {
-        try (Office office = new Office(data)) {
-            Office.awaitRecording(office.part(Engine.class));
+        try (ConsoleFixture console = new ConsoleFixture(data)) {
+            ConsoleFixture.awaitWritable(console.bean(Engine.class));
             for (int i = 0; i < REFUSED; i++) {
-                FiledCase.complete(
-                        office,
+                RegistrationCaseFixture.complete(
+                        console,
                         "registrar",
-                        FiledCase.file(office, "乌鲁木齐红柳" + i + "软件有限公司"),
+                        RegistrationCaseFixture.submit(console, "乌鲁木齐红柳" + i + "软件有限公司"),
                         Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符"));
             }
-            String open = FiledCase.rejectedByTheBank(office).number();
-            backtest(office, draft(office));
-            rerun(office, open);
-            assertThat(gallery.findings()).isEmpty();
-            assertThat(office.complaints).isEmpty();
+            String open = RegistrationCaseFixture.createRejectedByBank(console).number();
+            backtest(console, createDraft(console));
+            rerun(console, open);
+            assertThat(screens.findings()).isEmpty();
+            assertThat(console.browserErrors).isEmpty();
         }
     }
 
-    private static String draft(Office office) {
-        Actor analyst = FiledCase.actor(office, "analyst");
-        Drafts drafts = office.part(Engine.class).workbench().drafts();
-        Edition.Drafted first = new Edition.Drafted(drafts.begin(analyst, new Edition.Deployed("est", 1), "P01"), 1);
+    private static String createDraft(ConsoleFixture console) {
+        Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
+        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01"), 1);
         String changed = drafts.files(analyst, first)
                 .texts()
                 .get("est.bpmn")
@@ -76,9 +76,9 @@ class BacktestIT {
         return first.draft();
     }
 
-    private void backtest(Office office, String draft) throws IOException {
-        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate(Tab.BACKTEST.address(draft));
+    private void backtest(ConsoleFixture console, String draft) throws IOException {
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(DraftTab.BACKTEST.url(draft));
         assertThat(page.locator(".backtest .empty")).containsText("has not been tested");
         page.locator("#backtest-open").check();
         page.locator("#backtest-start").press("Enter");
@@ -92,28 +92,28 @@ class BacktestIT {
         assertThat(rows).hasCount(20);
         page.locator(".backtest-foot a:text('Next')").click();
         assertThat(rows).hasCount(2);
-        gallery.look(page, "backtest", "en");
+        screens.check(page, "backtest", "en");
         Download file = page.waitForDownload(
                 () -> page.locator(".backtest-foot a[download]").click());
         assertThat(Files.readAllLines(file.path()))
                 .filteredOn(line -> line.contains("\"WORSE\",\"STEP\",\"preCheck\",\"0\",\"1\""))
                 .hasSize(REFUSED);
 
-        Page auditor = office.person("auditor");
-        auditor.navigate(Tab.BACKTEST.address(draft));
+        Page auditor = console.openAs("auditor");
+        auditor.navigate(DraftTab.BACKTEST.url(draft));
         auditor.locator(".backtest-choices a:text('其他变化')").click();
         assertThat(auditor.locator("#backtest-cases tbody tr")).hasCount(1);
-        gallery.look(auditor, "backtest", "zh-CN");
+        screens.check(auditor, "backtest", "zh-CN");
     }
 
-    private void rerun(Office office, String number) {
-        Page page = office.person("founder");
+    private void rerun(ConsoleFixture console, String number) {
+        Page page = console.openAs("founder");
         page.navigate("case/" + number);
         Locator quota = page.locator(".rerun").last();
         quota.locator("button").click();
         assertThat(quota.locator("[data-finding=SAME]")).containsText("小规模纳税人，低风险");
         quota.locator("summary").click();
         assertThat(quota.locator("tr[data-tone=good]")).hasCount(1);
-        gallery.look(page, "rerun", "zh-CN");
+        screens.check(page, "rerun", "zh-CN");
     }
 }

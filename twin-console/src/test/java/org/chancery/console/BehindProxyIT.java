@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.Application;
-import org.chancery.console.access.Account;
-import org.chancery.console.access.Accounts;
+import org.chancery.console.security.UserAccount;
+import org.chancery.console.security.AccountStore;
 import org.chancery.engine.Actor.Role;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +33,7 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 @Tag(Suite.INTEROP)
 class BehindProxyIT {
 
-    private static final int WRONG_TRIES = 8;
+    private static final int MAX_FAILED_ATTEMPTS = 8;
 
     @TempDir
     static Path data;
@@ -48,11 +48,11 @@ class BehindProxyIT {
         int port = ((WebServerApplicationContext) application).getWebServer().getPort();
         address = "http://127.0.0.1:" + port;
         String hash = application.getBean(PasswordEncoder.class).encode("真密码");
-        application.getBean(Accounts.class).put(List.of(account("liu", hash), account("zhao", hash)));
+        application.getBean(AccountStore.class).put(List.of(account("liu", hash), account("zhao", hash)));
     }
 
-    private static Account account(String name, String hash) {
-        return new Account(name, hash, "p-" + name, Map.of(), "audit", Set.of(Role.AUDITOR), Set.of(), false);
+    private static UserAccount account(String name, String hash) {
+        return new UserAccount(name, hash, "p-" + name, Map.of(), "audit", Set.of(Role.AUDITOR), Set.of(), false);
     }
 
     private static ConfigurableApplicationContext start(String profile) {
@@ -67,7 +67,7 @@ class BehindProxyIT {
     }
 
     @Test
-    void strangersFetchTheHistoryOfKeysAndOneThatIsEmptyBeforeThereIsOne() throws Exception {
+    void keyHistoryIsPublicAndInitiallyEmpty() throws Exception {
         assertThat(get("/log.keys").statusCode()).isEqualTo(200);
         assertThat(get("/log.keys").body()).isEqualTo("chancery keys v1\n");
         Files.writeString(data.resolve("log.keys"), "chancery keys v1\nAAAA\n");
@@ -85,18 +85,18 @@ class BehindProxyIT {
     }
 
     @Test
-    void theCookieIsForTlsAloneAndTheBrowserIsToldToStayThere() throws Exception {
+    void cookieIsSecureAndHstsIsSet() throws Exception {
         HttpResponse<String> secure = get("/login", "X-Forwarded-Proto", "https", "X-Forwarded-For", "192.0.2.9");
         assertThat(secure.headers().allValues("Set-Cookie"))
                 .anySatisfy(cookie ->
                         assertThat(cookie).startsWith("JSESSIONID").contains("Secure", "HttpOnly", "SameSite"));
         assertThat(secure.headers().firstValue("Strict-Transport-Security")).isPresent();
         assertThat(secure.headers().firstValue("Content-Security-Policy"))
-                .hasValueSatisfying(told -> assertThat(told).contains("connect-src 'self';", "frame-ancestors 'none'"));
+                .hasValueSatisfying(header -> assertThat(header).contains("connect-src 'self';", "frame-ancestors 'none'"));
         HttpResponse<String> log = get("/checkpoint", "X-Forwarded-Proto", "https");
         assertThat(log.headers().firstValue("Strict-Transport-Security"))
                 .hasValueSatisfying(
-                        told -> assertThat(told).contains("max-age=").doesNotContain("includeSubDomains"));
+                        header -> assertThat(header).contains("max-age=").doesNotContain("includeSubDomains"));
 
         HttpResponse<String> plain = get("/login");
         assertThat(plain.headers().allValues("Set-Cookie"))
@@ -108,28 +108,28 @@ class BehindProxyIT {
 
     @Test
     void guessesCountForTheAddressThatTheProxySawWhateverTheClientClaims() throws Exception {
-        HttpResponse<String> refused = null;
+        HttpResponse<String> rejected = null;
         for (int i = 0;
-                i <= WRONG_TRIES;
+                i <= MAX_FAILED_ATTEMPTS;
                 i++) { // the client claims another address each time; the proxy adds the true one
-            refused = signedIn("liu", "guess", "203.0.113." + i + ", 192.0.2.1");
-            assertThat(refused.statusCode()).isEqualTo(i < WRONG_TRIES ? 401 : 429);
+            rejected = getAuthenticated("liu", "guess", "203.0.113." + i + ", 192.0.2.1");
+            assertThat(rejected.statusCode()).isEqualTo(i < MAX_FAILED_ATTEMPTS ? 401 : 429);
         }
-        assertThat(refused.headers().firstValue("Content-Type")).contains("application/problem+json;charset=UTF-8");
-        assertThat(refused.headers().firstValueAsLong("Retry-After").orElseThrow())
+        assertThat(rejected.headers().firstValue("Content-Type")).contains("application/problem+json;charset=UTF-8");
+        assertThat(rejected.headers().firstValueAsLong("Retry-After").orElseThrow())
                 .isBetween(1L, 300L);
-        assertThat(refused.body()).contains("locked", "Your password was not checked", "min");
-        assertThat(signedIn("liu", "真密码", "192.0.2.1").statusCode()).isEqualTo(429);
-        assertThat(signedIn("liu", "真密码", "192.0.2.2").statusCode()).isEqualTo(404);
+        assertThat(rejected.body()).contains("locked", "Your password was not checked", "min");
+        assertThat(getAuthenticated("liu", "真密码", "192.0.2.1").statusCode()).isEqualTo(429);
+        assertThat(getAuthenticated("liu", "真密码", "192.0.2.2").statusCode()).isEqualTo(404);
     }
 
     @Test
-    void whoIsNotLetInIsToldInWords() throws Exception {
-        HttpResponse<String> stranger = get("/api/cases/1", "Accept-Language", "zh-CN");
-        assertThat(stranger.statusCode()).isEqualTo(401);
-        assertThat(stranger.body()).contains("sign-in", "请用用户名和密码登录");
-        assertThat(stranger.headers().firstValue("WWW-Authenticate")).isPresent();
-        HttpResponse<String> missing = signedIn("zhao", "真密码", "192.0.2.7");
+    void rejectedClientGetsAReadableError() throws Exception {
+        HttpResponse<String> anonymous = get("/api/cases/1", "Accept-Language", "zh-CN");
+        assertThat(anonymous.statusCode()).isEqualTo(401);
+        assertThat(anonymous.body()).contains("sign-in", "请用用户名和密码登录");
+        assertThat(anonymous.headers().firstValue("WWW-Authenticate")).isPresent();
+        HttpResponse<String> missing = getAuthenticated("zhao", "真密码", "192.0.2.7");
         assertThat(missing.statusCode()).isEqualTo(404);
         assertThat(missing.body()).contains("\"detail\":\"This does not exist");
         assertThat(get("/api/receipts/999999", "Sec-Fetch-Site", "cross-site").body())
@@ -138,7 +138,7 @@ class BehindProxyIT {
 
     /** Immutable files stay cacheable forever, despite the default headers added to pages. */
     @Test
-    void theLogsFilesSayHowLongTheyMayBeKept() throws Exception {
+    void logsFilesSayHowLongTheyMayBeKept() throws Exception {
         assertThat(get("/checkpoint").headers().allValues("Cache-Control")).containsExactly("no-cache");
         for (String path : List.of("/tile/0/000.p/1", "/tile/entries/000.p/1")) {
             HttpResponse<String> file = get(path);
@@ -151,7 +151,7 @@ class BehindProxyIT {
         assertThat(get("/tile/0/999").statusCode()).isEqualTo(404);
     }
 
-    private static HttpResponse<String> signedIn(String name, String password, String forwardedFor) throws Exception {
+    private static HttpResponse<String> getAuthenticated(String name, String password, String forwardedFor) throws Exception {
         String credentials =
                 Base64.getEncoder().encodeToString((name + ':' + password).getBytes(StandardCharsets.UTF_8));
         return get(

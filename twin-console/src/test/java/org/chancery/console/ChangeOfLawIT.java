@@ -14,11 +14,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.chancery.console.clock.SetClock;
+import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Tasks.Task;
-import org.chancery.engine.trial.Insistence;
+import org.chancery.engine.UserTaskService.Task;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -35,23 +35,23 @@ import org.springframework.context.annotation.Bean;
 @Tag(Suite.BROWSER)
 class ChangeOfLawIT {
 
-    private static final int PAST = Integer.getInteger("chancery.past", 8);
+    private static final int PAST_CASES = Integer.getInteger("chancery.past", 8);
 
     /** Every fourth case is granted; half of those expect no staff, which gives a risk score of 30. */
-    private static final int WITHOUT_STAFF = PAST / 8;
+    private static final int WITHOUT_STAFF = PAST_CASES / 8;
 
     private static final Instant MONDAY_IN_SHANGHAI = Instant.parse("2026-11-29T16:00:00Z");
-    private static final SetClock CLOCK = new SetClock(Instant.parse("2026-11-25T02:00:00Z"));
-    private static final Insistence PATIENT = new Insistence(Duration.ofSeconds(120));
+    private static final ManuallySetClock CLOCK = new ManuallySetClock(Instant.parse("2026-11-25T02:00:00Z"));
+    private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(120));
 
     private static final Map<String, Object> REFUSAL =
             Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "不符");
 
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
-    private Office office;
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+    private ConsoleFixture console;
     private Engine engine;
 
-    static class Wednesday {
+    static class ClockConfiguration {
         @Bean
         Clock clock() {
             return CLOCK;
@@ -60,72 +60,72 @@ class ChangeOfLawIT {
 
     @Test
     void fromADraftToNextMonday(@TempDir Path data) {
-        try (Office opened = Office.withFourEyes(Wednesday.class, data)) {
-            office = opened;
-            engine = office.part(Engine.class);
-            Office.awaitRecording(engine);
-            IntStream.range(0, PAST).forEach(this::decided);
-            String inFlight = file(PAST, 0);
+        try (ConsoleFixture opened = ConsoleFixture.withFourEyes(ClockConfiguration.class, data)) {
+            console = opened;
+            engine = console.bean(Engine.class);
+            ConsoleFixture.awaitWritable(engine);
+            IntStream.range(0, PAST_CASES).forEach(this::createClosedCase);
+            String inFlight = submit(PAST_CASES, 0);
 
-            Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+            Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
             page.locator("#change-service").selectOption("est:1");
             page.locator("#change-what").fill("Fewer invoices without staff");
-            Patiently.until(page, page.locator("[data-way=change] .action")::click, page.locator(".draft-head"));
+            BrowserRetry.until(page, page.locator("[data-way=change] .action")::click, page.locator(".draft-head"));
             edit(page);
-            readTheChanges(page);
-            proveIt(page);
-            holdItAgainstThePast(page);
+            reviewChanges(page);
+            runScenario(page);
+            runBacktest(page);
             propose(page);
-            approve(office.person("analyst2"));
-            office.leave();
+            approve(console.openAs("analyst2"));
+            console.closePages();
 
-            assertThat(version(file(PAST + 1, 0))).as("on Wednesday").isEqualTo(1);
+            assertThat(version(submit(PAST_CASES + 1, 0))).as("on Wednesday").isEqualTo(1);
             CLOCK.set(MONDAY_IN_SHANGHAI);
-            String onMonday = file(PAST + 2, 0);
+            String onMonday = submit(PAST_CASES + 2, 0);
             assertThat(version(onMonday)).isEqualTo(2);
             assertThat(invoices(onMonday)).isEqualTo("25");
             assertThat(invoices(inFlight)).as("it keeps the law of its filing").isEqualTo("50");
-            Page founder = office.person("founder");
+            Page founder = console.openAs("founder");
             founder.navigate("apply/form/est");
             assertThat(founder.getByLabel("企业网站")).isEditable();
 
-            assertThat(gallery.findings()).isEmpty();
-            assertThat(office.complaints).isEmpty();
+            assertThat(screens.findings()).isEmpty();
+            assertThat(console.browserErrors).isEmpty();
         }
     }
 
     private void edit(Page page) {
-        Modeler modeler = new Modeler(page);
+        ProcessEditorPage modeler = new ProcessEditorPage(page);
         modeler.awaitFile("est.bpmn");
         modeler.open(page.url().replaceAll(".*draft=([\\w-]+).*", "$1"), "est.bpmn", "invoiceQuota");
         modeler.moveInto("invoiceQuota", "f-issue");
         modeler.drag("invoiceQuota", 0, -80);
         modeler.save();
-        gallery.picture(page, "story-1-step");
+        screens.screenshot(page, "story-1-step");
 
-        Editing.open(page, "est-invoice-quota.dmn");
-        Editing.typeIntoCell(page, "small-low-risk", "< 30");
-        Editing.typeIntoCell(page, "small-medium-risk", "[30..70)");
-        gallery.picture(page, "story-2-threshold");
+        DraftEditorPage.open(page, "est-invoice-quota.dmn");
+        DraftEditorPage.typeIntoCell(page, "small-low-risk", "< 30");
+        DraftEditorPage.typeIntoCell(page, "small-medium-risk", "[30..70)");
+        screens.screenshot(page, "story-2-threshold");
 
-        Editing.open(page, "est-start.form");
-        Editing.addField(page, "c-address", "website", "企业网站", "Website");
-        gallery.picture(page, "story-3-field");
+        DraftEditorPage.open(page, "est-start.form");
+        DraftEditorPage.addField(page, "c-address", "website", "企业网站", "Website");
+        screens.screenshot(page, "story-3-field");
         page.locator("[data-tab=checks]").click();
         assertThat(page.locator(".checks")).hasAttribute("data-found", "none");
     }
 
-    private void readTheChanges(Page page) {
+    private void reviewChanges(Page page) {
         page.locator("[data-tab=changes]").click();
         Locator changes = page.locator(".change-list");
-        for (String told : List.of("Invoice quota", "< 30", "[30..70)", "Website")) {
-            assertThat(changes).containsText(told);
+        for (String expected : List.of("Invoice quota", "< 30", "[30..70)", "Website")) {
+            assertThat(changes).containsText(expected);
         }
         page.locator(".side-after[data-ready]").waitFor();
-        gallery.picture(page, "story-4-changes");
+        screens.screenshot(page, "story-4-changes");
     }
 
-    private void proveIt(Page page) {
+    private void runScenario(Page page) {
         page.locator("[data-tab=scenarios]").click();
         page.locator("#scenario-name").fill("no-staff");
         page.locator("#scenario-add").click();
@@ -142,14 +142,14 @@ class ChangeOfLawIT {
                 """);
         page.locator("#run-one").click();
         assertThat(page.locator("[data-scenario=no-staff]")).containsText("Passed");
-        gallery.picture(page, "story-5-scenario");
+        screens.screenshot(page, "story-5-scenario");
     }
 
-    private void holdItAgainstThePast(Page page) {
+    private void runBacktest(Page page) {
         page.locator("[data-tab=backtest]").click();
         page.locator("#backtest-start").click();
-        assertThat(page.locator(".backtest-headline")).containsText("%,d of %,d ".formatted(WITHOUT_STAFF, PAST));
-        gallery.picture(page, "story-6-backtest");
+        assertThat(page.locator(".backtest-headline")).containsText("%,d of %,d ".formatted(WITHOUT_STAFF, PAST_CASES));
+        screens.screenshot(page, "story-6-backtest");
     }
 
     private void propose(Page page) {
@@ -157,41 +157,41 @@ class ChangeOfLawIT {
         assertThat(page.locator("[data-of=scenarios]")).hasAttribute("data-verdict", "GOOD");
         assertThat(page.locator("#enactment-effective")).hasValue("2026-11-30");
         page.locator("#enactment-ground").fill("SAT 2026/52 §3");
-        gallery.picture(page, "story-7-proposal");
-        Patiently.until(page, page.locator("#enactment-propose")::click, page.locator("#enactment-bar"));
+        screens.screenshot(page, "story-7-proposal");
+        BrowserRetry.until(page, page.locator("#enactment-propose")::click, page.locator("#enactment-bar"));
         assertThat(page.locator("#enactment-approve")).hasCount(0);
     }
 
     private void approve(Page colleague) {
         colleague.locator("#pending-proposals a").click();
-        assertThat(colleague.locator("[data-of=backtest]")).containsText("%,d".formatted(PAST));
-        gallery.picture(colleague, "story-8-approval");
-        Patiently.until(
+        assertThat(colleague.locator("[data-of=backtest]")).containsText("%,d".formatted(PAST_CASES));
+        screens.screenshot(colleague, "story-8-approval");
+        BrowserRetry.until(
                 colleague,
                 colleague.locator("#enactment-approve")::click,
                 colleague.locator("#enactment-state[data-state=APPROVED]"));
     }
 
-    private void decided(int place) {
-        String number = file(place, place % 8 == 7 ? 0 : 8);
-        if (place % 4 != 3) {
+    private void createClosedCase(int index) {
+        String number = submit(index, index % 8 == 7 ? 0 : 8);
+        if (index % 4 != 3) {
             complete("registrar", number, REFUSAL);
             return;
         }
         complete("registrar", number, Map.of("registrarDecision", "grant"));
-        FiledCase.APPROVALS.forEach((clerk, values) -> complete(clerk, number, values));
+        RegistrationCaseFixture.APPROVALS.forEach((clerk, values) -> complete(clerk, number, values));
     }
 
-    private String file(int place, int staff) {
-        Map<String, Object> form = new HashMap<>(FiledCase.application("乌鲁木齐红柳" + place + "软件有限公司"));
-        form.putAll(Map.of("address", "示范路88号-" + place, "staffExpected", staff));
-        return PATIENT.on(() -> engine.cases().start(actor("founder"), "est", form, "key-" + place));
+    private String submit(int index, int staff) {
+        Map<String, Object> form = new HashMap<>(RegistrationCaseFixture.application("乌鲁木齐红柳" + index + "软件有限公司"));
+        form.putAll(Map.of("address", "示范路88号-" + index, "staffExpected", staff));
+        return RETRY.call(() -> engine.cases().start(actor("founder"), "est", form, "key-" + index));
     }
 
     private void complete(String person, String number, Map<String, Object> values) {
         Task task = engine.tasks().inbox(actor(person), number).getFirst();
-        PATIENT.act(() -> engine.tasks().claim(actor(person), task.id()));
-        PATIENT.complete(engine.tasks(), actor(person), task.id(), values);
+        RETRY.run(() -> engine.tasks().claim(actor(person), task.id()));
+        RETRY.complete(engine.tasks(), actor(person), task.id(), values);
     }
 
     /** Grants the registration and returns the monthly invoice quota from the decision table. */
@@ -214,6 +214,6 @@ class ChangeOfLawIT {
     }
 
     private Actor actor(String person) {
-        return FiledCase.actor(office, person);
+        return RegistrationCaseFixture.actor(console, person);
     }
 }

@@ -42,20 +42,20 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag(Suite.CLUSTER)
 class ClusterIT {
 
-    private static final Path PICTURES = Path.of("target", "screens");
+    private static final Path SCREENSHOTS = Path.of("target", "screens");
     private static final HttpClient HTTP = HttpClient.newHttpClient();
     private static final JsonMapper JSON = new JsonMapper();
 
     /** Allows for a machine that is running the surviving nodes while it restarts the killed one. */
-    private static final Duration SECONDS = Duration.ofSeconds(30);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The text of the field that still has the focus. */
     private static final String UNFINISHED = "示范路88号三层";
 
     /** Records any error shown to the user, across page reloads. */
-    private static final String WATCH = """
+    private static final String ERROR_OBSERVER = """
             new MutationObserver(() => {
               const error = document.querySelector('.v-system-error, .notice-problem, .error-summary');
               if (error) sessionStorage.setItem('seen', error.textContent);
@@ -65,92 +65,92 @@ class ClusterIT {
     @TempDir
     static Path data;
 
-    private static LocalCluster cluster;
-    private static ClusterLead lead;
+    private static LocalClusterFixture cluster;
+    private static ClusterLeadershipFixture leadership;
 
     /** Connects through the load balancer. */
-    private static Office office;
+    private static ConsoleFixture console;
 
     /** Connects to node 2. */
-    private static Office second;
+    private static ConsoleFixture second;
 
     @BeforeAll
     static void open() throws IOException {
-        cluster = new LocalCluster(data, 3);
-        lead = new ClusterLead(cluster, HTTP);
-        office = Office.at(cluster.port);
-        second = Office.at(cluster.port + 2);
+        cluster = new LocalClusterFixture(data, 3);
+        leadership = new ClusterLeadershipFixture(cluster, HTTP);
+        console = ConsoleFixture.connectTo(cluster.port);
+        second = ConsoleFixture.connectTo(cluster.port + 2);
     }
 
     @AfterAll
     static void close() throws Exception {
-        Stream.of(office, second).filter(Objects::nonNull).forEach(Office::close);
+        Stream.of(console, second).filter(Objects::nonNull).forEach(ConsoleFixture::close);
         cluster.close();
-        System.out.println("ClusterIT: " + cluster.said("cluster"));
+        System.out.println("ClusterIT: " + cluster.readOutput("cluster"));
     }
 
     /** Each step uses the cases and the members that the earlier steps left. */
     @Test
     void clusterSurvivesLeaderLossAndChangesMembers() throws Exception {
-        whenTheLeaderDiesNobodyLosesWhatWasTypedOrSeesAnError();
-        whatIsPostedAtOneStandbyIsReadAtTheOther();
-        aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther();
-        aNewNodeJoinsOnceTwoAdministratorsHaveOrderedIt();
-        theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval();
+        checkFailoverKeepsInputWithoutErrors();
+        checkReadAfterWriteAcrossStandbys();
+        checkLongPollingAcrossStandbys();
+        addNodeWithTwoApprovals();
+        declineByCliAndConfirmRemovalInConsole();
     }
 
     /** One leader failure covers two cases: a user typing on the leader, and another submitting on a standby. */
-    private void whenTheLeaderDiesNobodyLosesWhatWasTypedOrSeesAnError() throws Exception {
-        lead.moveTo(1); // the node that the load balancer routes to first
-        Page atLeader = filledIn(office);
-        Page atStandby = filledIn(second);
-        FormJs sent = new FormJs(atStandby).text("companyName", "乌鲁木齐红柳软件有限公司");
-        new FormJs(atLeader).text("address", UNFINISHED);
+    private void checkFailoverKeepsInputWithoutErrors() throws Exception {
+        leadership.moveTo(1); // the node that the load balancer routes to first
+        Page atLeader = fillApplication(console);
+        Page atStandby = fillApplication(second);
+        FormJsPage sent = new FormJsPage(atStandby).text("companyName", "乌鲁木齐红柳软件有限公司");
+        new FormJsPage(atLeader).text("address", UNFINISHED);
         atLeader.waitForFunction( // form-js reports a text change after a 0.3 s debounce
                 "text => Object.values(sessionStorage).some(kept => kept.includes(text))", UNFINISHED);
-        picture(atLeader, "failover-1-typed");
+        screenshot(atLeader, "failover-1-typed");
 
-        lead.moveTo(1); // there may have been an election since
+        leadership.moveTo(1); // there may have been an election since
         assertThat(atLeader.evaluate("window.before"))
                 .as("only the death of its node loads the page anew")
                 .isEqualTo(true);
         assertThat(atLeader.locator(":focus")).hasValue(UNFINISHED);
         cluster.signal(1, "STOP"); // so that it cannot respond to the submission before it is killed
         try {
-            sent.send();
+            sent.submit();
         } finally {
             cluster.kill(1);
         }
         long killed = System.nanoTime();
 
-        awaitFiled(atStandby);
+        awaitSubmitted(atStandby);
         System.out.printf("ClusterIT: filed at a standby after %.1f s%n", (System.nanoTime() - killed) / 1e9);
         assertThat(atStandby.evaluate("window.before")).as("its page stayed").isEqualTo(true);
 
-        awaitBackAsItWas(atLeader);
+        awaitFormRestored(atLeader);
         System.out.printf("ClusterIT: the page was back within %.1f s%n", (System.nanoTime() - killed) / 1e9);
-        picture(atLeader, "failover-2-back");
-        new FormJs(atLeader).send();
-        awaitFiled(atLeader);
-        picture(atLeader, "failover-3-filed");
+        screenshot(atLeader, "failover-2-back");
+        new FormJsPage(atLeader).submit();
+        awaitSubmitted(atLeader);
+        screenshot(atLeader, "failover-3-filed");
     }
 
     /** Returns a page with the founder's application ready to submit and the error observer installed. */
-    private static Page filledIn(Office at) {
-        Page founder = at.person("founder");
-        founder.addInitScript(WATCH);
+    private static Page fillApplication(ConsoleFixture at) {
+        Page founder = at.openAs("founder");
+        founder.addInitScript(ERROR_OBSERVER);
         founder.navigate("apply/form/est");
-        P01BrowserIT.fill(new FormJs(founder), "650102199003074516");
+        BusinessRegistrationBrowserIT.fill(new FormJsPage(founder), "650102199003074516");
         founder.evaluate("window.before = true");
         return founder;
     }
 
-    private static void awaitBackAsItWas(Page founder) {
+    private static void awaitFormRestored(Page founder) {
         founder.waitForFunction(
                 "() => !window.before && document.querySelector('chancery-form form')",
                 null,
-                new Page.WaitForFunctionOptions().setTimeout(SECONDS.toMillis()));
-        assertThat(founder).hasURL(office.address() + "apply/form/est");
+                new Page.WaitForFunctionOptions().setTimeout(FAILOVER_TIMEOUT.toMillis()));
+        assertThat(founder).hasURL(console.address() + "apply/form/est");
         assertThat(founder.locator("chancery-form > .hint")).containsText("已恢复");
         assertThat(founder.locator(".who-name")).hasText("陈思远");
         assertThat(founder.locator("input[id*=c-companyName]")).hasValue("乌鲁木齐云杉软件有限公司");
@@ -159,7 +159,7 @@ class ClusterIT {
     }
 
     /** Also asserts that no error was shown and that no input remains in browser storage. */
-    private static void awaitFiled(Page founder) {
+    private static void awaitSubmitted(Page founder) {
         founder.waitForFunction(
                 "() => document.querySelector('.confirmation .case-number') || sessionStorage.getItem('seen')");
         assertThat(founder.evaluate("sessionStorage.getItem('seen')")).isNull();
@@ -169,18 +169,18 @@ class ClusterIT {
     }
 
     /** Uses a task from a case submitted in the previous step. */
-    private void whatIsPostedAtOneStandbyIsReadAtTheOther() throws Exception {
+    private void checkReadAfterWriteAcrossStandbys() throws Exception {
         cluster.awaitNode(1);
-        List<Integer> standbys = lead.standbys();
+        List<Integer> standbys = leadership.standbys();
         String task = "/task/" + awaitFreeTask(standbys.getFirst());
 
-        HttpResponse<String> claimed = answer(post(standbys.getFirst(), "registrar", task + "/claim", "{}"));
+        HttpResponse<String> claimed = sendWithRetry(post(standbys.getFirst(), "registrar", task + "/claim", "{}"));
         String entry = claimed.headers()
                 .firstValue("Chancery-Leaf")
                 .or(() -> claimed.headers().firstValue("Chancery-Shows")) // a repeated claim writes nothing
                 .orElseThrow();
         HttpResponse<String> read =
-                answer(rest(standbys.getLast(), "admin", task).header("Chancery-After", entry));
+                sendWithRetry(rest(standbys.getLast(), "admin", task).header("Chancery-After", entry));
 
         assertThat(JSON.readTree(read.body()).hasNonNull("assignee"))
                 .as(read.body())
@@ -188,34 +188,34 @@ class ClusterIT {
     }
 
     /** Both polls last longer than a standby waits for a response before it rechecks leadership. */
-    private void aWorkerWaitsAtOneStandbyForWhatIsFiledAtTheOther() throws Exception {
+    private void checkLongPollingAcrossStandbys() throws Exception {
         cluster.awaitNode(1);
-        List<Integer> standbys = lead.standbys();
+        List<Integer> standbys = leadership.standbys();
         int node = standbys.getFirst();
         String part = "--b\r\nContent-Disposition: form-data; name=\"%1$s\"; filename=\"%1$s\"\r\n\r\n%2$s\r\n";
-        String model = part.formatted("polled.bpmn", WorkersIT.BPMN) + part.formatted("polled.form", WorkersIT.FORM)
+        String model = part.formatted("polled.bpmn", ExternalTaskClientsIT.BPMN) + part.formatted("polled.form", ExternalTaskClientsIT.FORM)
                 + "--b\r\nContent-Disposition: form-data; name=\"deployment-name\"\r\n\r\npay\r\n--b--\r\n";
-        answer(rest(node, "analyst", "/deployment/create")
+        sendWithRetry(rest(node, "analyst", "/deployment/create")
                 .header("Content-Type", "multipart/form-data; boundary=b")
                 .POST(HttpRequest.BodyPublishers.ofString(model.replace("CLIENT", "polled"))));
         FutureTask<JsonNode> work = new FutureTask<>(() -> {
             JsonNode found;
             do {
-                found = fetched(node, "it-polled", 30_000);
+                found = fetchAndLock(node, "it-polled", 30_000);
             } while (found.isEmpty());
             return found.get(0);
         });
         Thread.startVirtualThread(work);
         try {
-            long begun = System.nanoTime();
-            assertThat(fetched(node, "it-idle", 4_500).isEmpty()).isTrue();
-            assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofMillis(4_400));
+            long start = System.nanoTime();
+            assertThat(fetchAndLock(node, "it-idle", 4_500).isEmpty()).isTrue();
+            assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(4_400));
 
             String values = "{\"variables\":{\"company\":{\"value\":\"Altai\",\"type\":\"String\"}}}";
-            answer(post(standbys.getLast(), "founder", "/process-definition/key/polled/start", values)
+            sendWithRetry(post(standbys.getLast(), "founder", "/process-definition/key/polled/start", values)
                     .header("Idempotency-Key", "polled"));
 
-            JsonNode task = work.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            JsonNode task = work.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             assertThat(task.at("/variables/company/value").asString()).isEqualTo("Altai");
             assertThat(task.path("workerId").asString()).contains("patient");
         } finally {
@@ -224,11 +224,11 @@ class ClusterIT {
     }
 
     /** Uses a short lock, since the response may be lost in an election. */
-    private static JsonNode fetched(int node, String topic, int millis) throws Exception {
-        String asked = """
+    private static JsonNode fetchAndLock(int node, String topic, int millis) throws Exception {
+        String body = """
                 {"workerId":"patient","maxTasks":1,"asyncResponseTimeout":%d,
                  "topics":[{"topicName":"%s","lockDuration":10000}]}""".formatted(millis, topic);
-        return JSON.readTree(answer(post(node, LocalCluster.WORKER, "/external-task/fetchAndLock", asked))
+        return JSON.readTree(sendWithRetry(post(node, LocalClusterFixture.WORKER, "/external-task/fetchAndLock", body))
                 .body());
     }
 
@@ -239,10 +239,10 @@ class ClusterIT {
     }
 
     private static String awaitFreeTask(int node) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             JsonNode tasks = JSON.readTree(
-                    answer(rest(node, "admin", "/task?unassigned=true")).body());
+                    sendWithRetry(rest(node, "admin", "/task?unassigned=true")).body());
             if (!tasks.isEmpty()) {
                 return tasks.get(0).path("id").asString();
             }
@@ -252,27 +252,27 @@ class ClusterIT {
     }
 
     private static HttpRequest.Builder rest(int node, String person, String path) {
-        byte[] credentials = (person + ":" + Office.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        byte[] credentials = (person + ":" + ConsoleFixture.PASSWORD).getBytes(StandardCharsets.UTF_8);
         return HttpRequest.newBuilder(cluster.address(node, "/engine-rest" + path))
-                .timeout(PATIENCE)
+                .timeout(TIMEOUT)
                 .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
     }
 
     /** Retries only when the node's status code calls for it, as during an election. */
-    private static HttpResponse<String> answer(HttpRequest.Builder request) throws Exception {
-        long end = System.nanoTime() + PATIENCE.toNanos();
+    private static HttpResponse<String> sendWithRetry(HttpRequest.Builder request) throws Exception {
+        long end = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
-            HttpResponse<String> answer = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-            if (!List.of(503, 504).contains(answer.statusCode()) || System.nanoTime() > end) {
-                assertThat(answer.statusCode()).as(answer.body()).isIn(200, 204);
-                return answer;
+            HttpResponse<String> response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            if (!List.of(503, 504).contains(response.statusCode()) || System.nanoTime() > end) {
+                assertThat(response.statusCode()).as(response.body()).isIn(200, 204);
+                return response;
             }
             Thread.sleep(200);
         }
     }
 
     /** One administrator uses the console on node 1, the other the CLI against node 2. */
-    private void aNewNodeJoinsOnceTwoAdministratorsHaveOrderedIt() throws Exception {
+    private void addNodeWithTwoApprovals() throws Exception {
         cluster.awaitNode(1);
         Path fourth = data.resolve("node-4");
         Process join = cluster.start(
@@ -284,9 +284,9 @@ class ClusterIT {
                 "127.0.0.1:" + (cluster.port + 5));
         String line = cluster.awaitLine("join", "add voter-4 ");
 
-        Gallery gallery = new Gallery(PICTURES);
-        try (Office first = Office.at(cluster.port + 1)) {
-            Page admin = first.person("admin");
+        ScreenChecker screens = new ScreenChecker(SCREENSHOTS);
+        try (ConsoleFixture first = ConsoleFixture.connectTo(cluster.port + 1)) {
+            Page admin = first.openAs("admin");
             admin.navigate("nodes");
             assertThat(admin.locator(".peer-leader")).hasCount(1);
             assertThat(admin.locator(".peer-follower")).hasCount(2);
@@ -294,54 +294,54 @@ class ClusterIT {
             admin.locator("#node-password").fill("not it");
             admin.locator("button.primary").last().click();
             assertThat(admin.locator(".notice-problem")).containsText("密码不正确");
-            admin.locator("#node-password").fill(Office.PASSWORD);
+            admin.locator("#node-password").fill(ConsoleFixture.PASSWORD);
             admin.locator("button.primary").last().click();
             assertThat(admin.locator(".notice-done")).isVisible();
             assertThat(admin.locator(".finding")).containsText("voter-4");
-            gallery.look(admin, "nodes-proposed", "zh-CN");
+            screens.check(admin, "nodes-proposed", "zh-CN");
 
             Process confirm = cluster.start(
                     "confirm",
-                    Map.of("CHANCERY_PASSWORD", Office.PASSWORD),
+                    Map.of("CHANCERY_PASSWORD", ConsoleFixture.PASSWORD),
                     NodesCommand.class,
                     "http://127.0.0.1:" + (cluster.port + 2),
                     "admin2",
                     "confirm",
                     "1");
-            assertThat(confirm.waitFor()).as(cluster.said("confirm")).isZero();
-            assertThat(join.waitFor()).as(cluster.said("join")).isZero();
-            cluster.run(4, fourth);
+            assertThat(confirm.waitFor()).as(cluster.readOutput("confirm")).isZero();
+            assertThat(join.waitFor()).as(cluster.readOutput("join")).isZero();
+            cluster.startNode(4, fourth);
             assertThat(admin.getByText("跟随者")).hasCount(3); // and none is still joining
-            Page auditor = first.person("auditor", "en", ColorScheme.LIGHT, 1280, 800);
+            Page auditor = first.openAs("auditor", "en", ColorScheme.LIGHT, 1280, 800);
             auditor.navigate("nodes");
             assertThat(auditor.locator(".peer-follower")).hasCount(3);
-            gallery.look(auditor, "nodes-ordered", "en");
-            assertThat(first.complaints).isEmpty();
+            screens.check(auditor, "nodes-ordered", "en");
+            assertThat(first.browserErrors).isEmpty();
         }
-        try (Office newest = Office.at(cluster.port + 4)) {
-            Page other = newest.person("admin2"); // the account also exists on the new node
+        try (ConsoleFixture newest = ConsoleFixture.connectTo(cluster.port + 4)) {
+            Page other = newest.openAs("admin2"); // the account also exists on the new node
             other.navigate("nodes");
             assertThat(other.locator(".finding")).containsText("voter-4");
         }
-        assertThat(gallery.findings()).isEmpty();
+        assertThat(screens.findings()).isEmpty();
     }
 
     /** Uses the console on node 2 and the CLI against node 1, to change the node added in the previous step. */
-    private void theCommandDeclinesWhatThePageProposesAndThePageConfirmsARemoval() {
-        Page admin = second.person("admin");
+    private void declineByCliAndConfirmRemovalInConsole() {
+        Page admin = second.openAs("admin");
         admin.navigate("nodes");
         Locator nodes = admin.locator(".tag[class*=peer-]");
         assertThat(nodes).hasCount(4);
 
         admin.locator("#node-other").selectOption("role voter-4 standby");
-        admin.locator("#node-password").fill(Office.PASSWORD);
+        admin.locator("#node-password").fill(ConsoleFixture.PASSWORD);
         admin.locator("button.primary").last().click();
-        assertThat(order(admin, 2)).containsText("voter-4 改为备用节点");
-        assertThat(command("decline", "2")).contains("Order 2 is declined.");
-        assertThat(order(admin, 2)).containsText("已否决");
+        assertThat(membershipChange(admin, 2)).containsText("voter-4 改为备用节点");
+        assertThat(runNodesCommand("decline", "2")).contains("Order 2 is declined.");
+        assertThat(membershipChange(admin, 2)).containsText("已否决");
 
-        assertThat(command("propose", "remove voter-4")).contains("Order 3 is proposed.");
-        assertThat(command("list"))
+        assertThat(runNodesCommand("propose", "remove voter-4")).contains("Order 3 is proposed.");
+        assertThat(runNodesCommand("list"))
                 .containsPattern("(?m)^voter-4  127.0.0.1:" + (cluster.port + 5) + "  votes  \\w{64}  engine$")
                 .containsSubsequence(
                         "Order 3, proposed at voter-1: waiting for a second administrator",
@@ -350,9 +350,9 @@ class ClusterIT {
                         "role voter-4 standby",
                         "Order 1, proposed at voter-1: carried out");
 
-        Locator removal = order(admin, 3);
+        Locator removal = membershipChange(admin, 3);
         assertThat(removal).containsText("移除 voter-4");
-        removal.locator("input[type=password]").fill(Office.PASSWORD);
+        removal.locator("input[type=password]").fill(ConsoleFixture.PASSWORD);
         removal.locator("button.primary").click();
         assertThat(removal).containsText("已执行");
         assertThat(nodes).hasCount(3);
@@ -360,20 +360,20 @@ class ClusterIT {
                 .hasCount(0);
     }
 
-    private static Locator order(Page page, int number) {
+    private static Locator membershipChange(Page page, int number) {
         return page.locator(".finding").filter(new Locator.FilterOptions().setHasText("指令 " + number + "："));
     }
 
     /**
      * Runs {@code ./chancery nodes} as the second administrator against node 1, asserts success and returns the output.
      */
-    private static String command(String... order) {
-        CommandRun run = CommandRun.nodes(cluster.address(1, "").toString(), "admin2", Office.PASSWORD, order);
+    private static String runNodesCommand(String... arguments) {
+        CommandRun run = CommandRun.nodes(cluster.address(1, "").toString(), "admin2", ConsoleFixture.PASSWORD, arguments);
         assertThat(run.exit()).as(run.text()).isZero();
         return run.text();
     }
 
-    private static void picture(Page page, String name) {
-        page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(PICTURES.resolve(name + ".png")));
+    private static void screenshot(Page page, String name) {
+        page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(SCREENSHOTS.resolve(name + ".png")));
     }
 }

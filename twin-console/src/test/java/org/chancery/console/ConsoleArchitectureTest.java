@@ -20,7 +20,7 @@ class ConsoleArchitectureTest {
             .resideInAPackage("com.vaadin..");
 
     @ArchTest
-    static final ArchRule SCREENS_USE_FACES_ONLY = noClasses()
+    static final ArchRule VIEWS_USE_ONLY_PUBLIC_APIS = noClasses()
             .that()
             .resideInAPackage("org.chancery.console..")
             .should()
@@ -32,7 +32,7 @@ class ConsoleArchitectureTest {
                     "org.chancery.processes..");
 
     @ArchTest
-    static final ArchRule SCREENS_KNOW_NO_ENGINE_PRODUCT = noClasses()
+    static final ArchRule VIEWS_DO_NOT_USE_OPERATON_RATIS_OR_JDBC = noClasses()
             .that()
             .resideInAPackage("org.chancery.console..")
             .should()
@@ -40,7 +40,7 @@ class ConsoleArchitectureTest {
             .resideInAnyPackage("org.operaton..", "org.apache.ratis..", "java.sql..");
 
     @ArchTest
-    static final ArchRule SCREENS_DO_NOT_KNOW_THE_APPLICATION = noClasses()
+    static final ArchRule VIEWS_DO_NOT_DEPEND_ON_ROOT_PACKAGE = noClasses()
             .that()
             .resideInAPackage("org.chancery.console..")
             .should()

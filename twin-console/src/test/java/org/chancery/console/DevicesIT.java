@@ -21,20 +21,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.chancery.engine.Actor;
-import org.chancery.engine.ControlRoom;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Tasks;
+import org.chancery.engine.UserTaskService;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.Entity;
-import org.chancery.twin.Event;
-import org.chancery.twin.Quality;
-import org.chancery.twin.Reading;
-import org.chancery.twin.Terms;
+import org.chancery.twin.CityEntity;
+import org.chancery.twin.TwinEvent;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.SensorReading;
+import org.chancery.twin.CityVocabulary;
 import org.chancery.twin.TwinNode;
-import org.chancery.twin.Uplink;
+import org.chancery.twin.DeviceUplink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,61 +47,61 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.BROWSER)
 class DevicesIT {
 
-    private static final String LAMP = Terms.id(Terms.LAMP, "17");
-    private static final String METER = Terms.id(Terms.METER, "flat-3");
+    private static final String LAMP = CityVocabulary.id(CityVocabulary.LAMP, "17");
+    private static final String METER = CityVocabulary.id(CityVocabulary.METER, "flat-3");
 
     @TempDir
     static Path data;
 
-    private static Office office;
-    private final Gallery gallery = new Gallery(Path.of("target", "screens"));
+    private static ConsoleFixture console;
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
 
     /** A lamp sends one normal report and one with a timestamp an hour ahead. */
     @BeforeAll
     static void open() throws InterruptedException {
         System.setProperty("chancery.city.enabled", "true");
         try {
-            office = new Office(data);
+            console = new ConsoleFixture(data);
         } finally {
             System.clearProperty("chancery.city.enabled");
         }
-        Office.awaitRecording(office.part(Engine.class));
-        TwinNode twin = office.part(TwinNode.class);
-        while (!twin.intake().standing().taking()) {
+        ConsoleFixture.awaitWritable(console.bean(Engine.class));
+        TwinNode twin = console.bean(TwinNode.class);
+        while (!twin.ingest().status().accepting()) {
             Thread.sleep(50);
         }
         twin.journal()
                 .append(List.of(
-                        new Event.Described(Entity.of(Terms.LAMP, "17").called("路灯17", "Lamp 17")),
-                        new Event.Described(Entity.of(Terms.METER, "flat-3")
-                                .called("3号住宅电表", "Meter of flat 3")
-                                .having(Terms.PERSONAL, true))));
-        Clock clock = office.part(Clock.class);
-        try (Uplink uplink = twin.intake().gateway(FiledCase.actor(office, "admin"), "cabinet", List.of(LAMP), clock)) {
+                        new TwinEvent.EntityUpserted(CityEntity.of(CityVocabulary.LAMP, "17").withName("路灯17", "Lamp 17")),
+                        new TwinEvent.EntityUpserted(CityEntity.of(CityVocabulary.METER, "flat-3")
+                                .withName("3号住宅电表", "Meter of flat 3")
+                                .withProperty(CityVocabulary.PERSONAL, true))));
+        Clock clock = console.bean(Clock.class);
+        try (DeviceUplink uplink = twin.ingest().connectGateway(RegistrationCaseFixture.actor(console, "admin"), "cabinet", List.of(LAMP), clock)) {
             Instant now = clock.instant();
             uplink.report(List.of(
-                    new Uplink.Report(LAMP, now, Map.of(Terms.POWER, 0.15)),
-                    new Uplink.Report(LAMP, now.plusSeconds(3_600), Map.of(Terms.POWER, 0.15))));
+                    new DeviceUplink.Report(LAMP, now, Map.of(CityVocabulary.POWER, 0.15)),
+                    new DeviceUplink.Report(LAMP, now.plusSeconds(3_600), Map.of(CityVocabulary.POWER, 0.15))));
         }
     }
 
     @AfterAll
     static void close() {
-        office.close();
+        console.close();
     }
 
     @AfterEach
-    void nothingToMend() {
-        office.leave();
-        List<String> complaints = List.copyOf(office.complaints);
-        office.complaints.clear();
-        assertThat(gallery.findings()).isEmpty();
-        assertThat(complaints).isEmpty();
+    void assertNoPageProblems() {
+        console.closePages();
+        List<String> browserErrors = List.copyOf(console.browserErrors);
+        console.browserErrors.clear();
+        assertThat(screens.findings()).isEmpty();
+        assertThat(browserErrors).isEmpty();
     }
 
     @Test
-    void anAdministratorEnrolsIsShownTheKeysOnceAndGivesANewOne() throws IOException {
-        Page page = office.person("admin");
+    void administratorEnrolsIsShownTheKeysOnceAndGivesANewOne() throws IOException {
+        Page page = console.openAs("admin");
         page.navigate("devices");
         assertThat(page.locator("#intake")).containsText("正在接收");
         page.locator("#device-ids").fill("meter-1\nmeter-2");
@@ -115,7 +115,7 @@ class DevicesIT {
         page.locator("#device-ids").fill("meter-1");
         button(page, "登记并显示密钥").click();
         assertThat(page.locator(".notice-problem")).containsText("meter-1 已经登记");
-        gallery.look(page, "devices", "zh-CN");
+        screens.check(page, "devices", "zh-CN");
 
         page.locator("#device-search").fill("METER-1");
         page.locator("#device-search").press("Enter");
@@ -128,8 +128,8 @@ class DevicesIT {
     }
 
     @Test
-    void anOperatorReadsWhatIsWrongWithADeviceAndRevokesIt() {
-        Page page = office.person("city", "en", ColorScheme.LIGHT, 1280, 800);
+    void operatorReadsWhatIsWrongWithADeviceAndRevokesIt() {
+        Page page = console.openAs("city", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate("devices");
         page.locator("#faults tbody a").click();
         assertThat(page.locator("h1")).hasText("Lamp 17");
@@ -140,30 +140,30 @@ class DevicesIT {
 
         button(page, "Revoke").press("Enter");
         assertThat(button(page, "No, go back")).isFocused();
-        gallery.look(page, "device", "en");
+        screens.check(page, "device", "en");
         button(page, "Yes, revoke it").click();
         assertThat(page.locator("#device .tag")).hasText("Revoked");
 
-        MeterRegistry meters = office.part(MeterRegistry.class);
+        MeterRegistry meters = console.bean(MeterRegistry.class);
         assertThat(meters.get("chancery.intake.readings").functionCounter().count())
                 .isEqualTo(2);
         assertThat(meters.get("chancery.intake.room").gauge().value()).isEqualTo(20_000);
     }
 
     @Test
-    void aHouseholdMovesOutAndTwoOfficersEraseItsReadings() throws IOException, InterruptedException {
-        ControlRoom room = office.part(Engine.class).controlRoom();
-        room.devices().issue(FiledCase.actor(office, "admin"), List.of(METER), "");
-        String inspection = inspected(room);
+    void householdMovesOutAndTwoOfficersEraseItsReadings() throws IOException, InterruptedException {
+        CityServices cityServices = console.bean(Engine.class).city();
+        cityServices.devices().issueKeys(RegistrationCaseFixture.actor(console, "admin"), List.of(METER), "");
+        String inspection = openInspectionCase(cityServices);
 
-        Page operator = office.person("city");
+        Page operator = console.openAs("city");
         operator.navigate("devices?device=" + METER);
         button(operator, "登记新住户入住").press("Enter");
         assertThat(button(operator, "不，返回")).isFocused();
         button(operator, "是，从现在起").click();
         assertThat(operator.locator(".tenancies tbody tr")).containsText(new String[] {"现住户", "设备启用时"});
 
-        Page officer = office.person("officer", "en", ColorScheme.LIGHT, 1280, 800);
+        Page officer = console.openAs("officer", "en", ColorScheme.LIGHT, 1280, 800);
         officer.navigate("erasures?device=" + LAMP);
         assertThat(officer.locator(".erasure-households")).containsText("is not in a dwelling");
         officer.getByLabel("Id of a household’s device").fill(METER);
@@ -171,27 +171,27 @@ class DevicesIT {
         officer.locator(".tenancies tbody tr:nth-child(2) button").click();
         assertThat(officer.locator(".erasure-households .notice")).containsText("Household no. 1, until");
         assertThat(officer.locator("#household-copies")).containsText(inspection);
-        gallery.look(officer, "households-request", "en");
+        screens.check(officer, "households-request", "en");
         button(officer, "Request").click();
         assertThat(officer.locator(".erasure-decision button")).hasText("Withdraw");
 
-        Page second = office.person("officer2");
+        Page second = console.openAs("officer2");
         second.navigate("erasures");
         second.getByText("查看").click();
         assertThat(second.locator(".erasure-decision")).containsText("第 1 任住户");
-        gallery.look(second, "households-decide", "zh-CN");
-        assertThat(room.households().key(ControlRoom.TWIN, METER, 1)).isPresent();
+        screens.check(second, "households-decide", "zh-CN");
+        assertThat(cityServices.households().findKey(CityServices.TWIN, METER, 1)).isPresent();
         button(second, "永久删除").click();
         Locator link = second.locator(".erasure-decision a[download]");
         Path certificate = second.waitForDownload(link::click).path();
 
-        assertThat(room.households().key(ControlRoom.TWIN, METER, 1)).isEmpty();
-        assertThat(verified(certificate))
+        assertThat(cityServices.households().findKey(CityServices.TWIN, METER, 1)).isEmpty();
+        assertThat(runVerify(certificate))
                 .startsWith("VALID")
                 .contains("CERTIFICATE OF ERASURE: what the device " + METER + " reported of its household no. 1");
         assertThat(operator.request().get(link.getAttribute("href")).status()).isEqualTo(404);
         assertThat(operator.locator(".tenancies tbody tr")).containsText(new String[] {"保存中", "已删除"});
-        gallery.look(operator, "device-households", "zh-CN");
+        screens.check(operator, "device-households", "zh-CN");
         officer.navigate("verify");
         officer.locator("#receipt-file").setInputFiles(certificate);
         assertThat(officer.locator(".erasure")).containsText(METER + " reported of its household no. 1");
@@ -207,23 +207,23 @@ class DevicesIT {
      *
      * @return the case number
      */
-    private String inspected(ControlRoom room) throws InterruptedException {
-        Instant now = office.part(Clock.class).instant();
-        office.part(TwinNode.class)
+    private String openInspectionCase(CityServices cityServices) throws InterruptedException {
+        Instant now = console.bean(Clock.class).instant();
+        console.bean(TwinNode.class)
                 .journal()
-                .append(List.of(new Reading(METER, Terms.ENERGY, now, 1834.5, 1, Quality.STUCK)));
-        Actor operator = FiledCase.actor(office, "city");
+                .append(List.of(new SensorReading(METER, CityVocabulary.ENERGY, now, 1834.5, 1, ReadingQuality.STUCK)));
+        Actor operator = RegistrationCaseFixture.actor(console, "city");
         Map<String, Object> facts =
                 Map.of("subject", METER, "alert", "", "evidence", "", "rule", "not-applied", "priority", 3L);
-        room.dispatch().open(operator, "iot", facts, METER);
-        String number = room.dispatch().caseOf(operator, METER).orElseThrow();
-        Tasks tasks = office.part(Engine.class).tasks();
-        Actor deng = FiledCase.actor(office, "inspector");
+        cityServices.cityCases().open(operator, "iot", facts, METER);
+        String number = cityServices.cityCases().findCaseNumber(operator, METER).orElseThrow();
+        UserTaskService tasks = console.bean(Engine.class).tasks();
+        Actor deng = RegistrationCaseFixture.actor(console, "inspector");
         for (int left = 1_200; left > 0 && tasks.inbox(deng, number).isEmpty(); left--) {
             Thread.sleep(50);
         }
 
-        Page inspector = office.person("inspector", "en", ColorScheme.LIGHT, 1280, 800);
+        Page inspector = console.openAs("inspector", "en", ColorScheme.LIGHT, 1280, 800);
         inspector.navigate("inbox?task=" + tasks.inbox(deng, number).getFirst().id());
         assertThat(inspector.locator("chancery-form")).containsText(Pattern.compile("Its latest count.*Stuck"));
         inspector.navigate("case/" + number);
@@ -232,15 +232,15 @@ class DevicesIT {
     }
 
     /** Returns the output of {@code ./chancery verify}. */
-    private static String verified(Path receipt) {
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+    private static String runVerify(Path receipt) {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
         VerifyCommand.run(
                 Locale.ENGLISH,
                 out,
                 out,
                 List.of("--key-file", data.resolve("log.vkey").toString(), receipt.toString()));
-        return said.toString(StandardCharsets.UTF_8);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     private static Locator button(Page page, String name) {
@@ -249,7 +249,7 @@ class DevicesIT {
     }
 
     private static String key(String id) {
-        return office.part(Engine.class).controlRoom().devices().credentials(ControlRoom.TWIN, 0).stream()
+        return console.bean(Engine.class).city().devices().credentials(CityServices.TWIN, 0).stream()
                 .filter(each -> each.device().id().equals(id))
                 .flatMap(each -> each.key().stream())
                 .findFirst()

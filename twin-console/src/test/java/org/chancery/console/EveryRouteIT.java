@@ -23,80 +23,80 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks every route with sample data, in both languages, using {@link Gallery} and {@link CodeSniffer}. Select routes
- * with {@code -Dchancery.routes=city,devices}.
+ * Checks every route with sample data, in both languages, using {@link ScreenChecker} and {@link HtmlCodeSniffer}.
+ * Select routes with {@code -Dchancery.routes=city,devices}.
  */
 @Requires({Tool.CHROMIUM, Tool.NODE})
 @Tag(Suite.ACCESSIBILITY)
 class EveryRouteIT {
 
-    private static final String NOBODY = "";
+    private static final String ANONYMOUS = "";
     private static final String ROW = ".rows tbody tr";
     private static final String DIAGRAM = ".djs-element";
 
     /**
-     * @param rest the part of the URL after the route
+     * @param urlSuffix the part of the URL after the route
      * @param content a selector that must be visible, since an empty screen violates few rules
      */
-    private record Visit(String person, String route, String rest, String content) {}
+    private record RouteCheck(String person, String route, String urlSuffix, String content) {}
 
-    private static Office office;
-    private static List<Visit> visits;
+    private static ConsoleFixture console;
+    private static List<RouteCheck> checks;
 
     @BeforeAll
     static void open(@TempDir Path data) {
-        office = Office.with(BusyOffice.Calendar.class, data);
-        BusyOffice busy = new BusyOffice(office);
-        visits = List.of(
-                new Visit(NOBODY, "login", "", ".demo"),
-                new Visit(NOBODY, "verify", "", ".drop"),
-                new Visit(NOBODY, "ratings", "", ROW),
-                new Visit(NOBODY, "city/effects", "", ".effects .empty"), // the city is disabled here; see CityDashboardIT
-                new Visit("founder", "apply", "", ".services a"),
-                new Visit("founder", "apply/form", "/est", "chancery-form form"),
-                new Visit("founder", "applied", "/" + busy.examined, ".confirmation"),
-                new Visit("founder", "notices", "", ".told li"),
-                new Visit("founder", "case", "/" + busy.registered, DIAGRAM),
-                new Visit("registrar", "", "", ".task-list a"),
-                new Visit("registrar", "inbox", "?task=" + busy.task, ".task-panel:has(chancery-form form) " + DIAGRAM),
-                new Visit("registrar", "mentions", "", ".mentions li"),
-                new Visit("registrar", "account", "", ROW),
-                new Visit("supervisor", "cases", "", ROW),
-                new Visit("supervisor", "deadlines", "?list=late", ROW),
-                new Visit("supervisor", "substitutions", "", ROW),
-                new Visit("operator", "figures", "", "#closed .tile-amount"),
-                new Visit("operator", "heatmap", "?service=est", "[data-container-id] .heat-note"),
-                new Visit("operator", "incidents", "", ".stuck-count"),
-                new Visit("operator", "batches", "", ROW),
-                new Visit("operator", "intervene", "?case=" + busy.examined, ROW),
-                new Visit("operator", "versions", "", "[data-service=est] a"),
-                new Visit("operator", "versions/migration", "?service=est&from=1&to=2", DIAGRAM),
-                new Visit("analyst", "workbench", "", ROW),
-                new Visit("analyst", "workbench/edit", busy.draft, "chancery-process-editor[data-ready]"),
-                new Visit("analyst", "workbench/checks", busy.draft, ".checks li"),
-                new Visit("analyst", "workbench/scenarios", busy.draft, "[data-scenario]"),
-                new Visit("analyst", "workbench/changes", busy.draft, ".change-list li"),
-                new Visit("analyst", "workbench/backtest", busy.draft, "#backtest-start"),
-                new Visit("analyst", "workbench/approval", busy.draft, "[data-of=scenarios][data-verdict=GOOD]"),
-                new Visit("analyst", "workbench/timeline", busy.draft, ROW),
-                new Visit("analyst", "workbench/compare", "?before=est:1&after=est:2", ".change-list"),
-                new Visit("analyst", "insights", "?service=est", "#variants tbody tr, .empty"),
-                new Visit("analyst", "in-force", "?service=est", "#in-force-proof"),
-                new Visit("officer", "erasures", "", ROW),
-                new Visit("admin", "models", "", ROW),
-                new Visit("admin", "organisation", "?of=amr", ROW),
-                new Visit("admin", "ledger", "", ROW),
-                new Visit("admin", "audit", "", ".screen > .primary"),
-                new Visit("admin", "sign-ins", "", ROW),
-                new Visit("admin", "nodes", "", ".rows, .empty"), // ClusterIT covers this screen with data
-                new Visit("admin", "city", "", ".screen .empty"),
-                new Visit("admin", "devices", "", ".devices .notice"),
-                new Visit("admin", "shards", "", ROW));
+        console = ConsoleFixture.with(SampleDataFixture.ClockConfiguration.class, data);
+        SampleDataFixture sample = new SampleDataFixture(console);
+        checks = List.of(
+                new RouteCheck(ANONYMOUS, "login", "", ".demo"),
+                new RouteCheck(ANONYMOUS, "verify", "", ".drop"),
+                new RouteCheck(ANONYMOUS, "ratings", "", ROW),
+                new RouteCheck(ANONYMOUS, "city/effects", "", ".effects .empty"), // the city is disabled here; see CityDashboardIT
+                new RouteCheck("founder", "apply", "", ".services a"),
+                new RouteCheck("founder", "apply/form", "/est", "chancery-form form"),
+                new RouteCheck("founder", "applied", "/" + sample.examined, ".confirmation"),
+                new RouteCheck("founder", "notices", "", ".told li"),
+                new RouteCheck("founder", "case", "/" + sample.registered, DIAGRAM),
+                new RouteCheck("registrar", "", "", ".task-list a"),
+                new RouteCheck("registrar", "inbox", "?task=" + sample.task, ".task-panel:has(chancery-form form) " + DIAGRAM),
+                new RouteCheck("registrar", "mentions", "", ".mentions li"),
+                new RouteCheck("registrar", "account", "", ROW),
+                new RouteCheck("supervisor", "cases", "", ROW),
+                new RouteCheck("supervisor", "deadlines", "?list=late", ROW),
+                new RouteCheck("supervisor", "substitutions", "", ROW),
+                new RouteCheck("operator", "figures", "", "#closed .tile-amount"),
+                new RouteCheck("operator", "heatmap", "?service=est", "[data-container-id] .heat-note"),
+                new RouteCheck("operator", "incidents", "", ".stuck-count"),
+                new RouteCheck("operator", "batches", "", ROW),
+                new RouteCheck("operator", "intervene", "?case=" + sample.examined, ROW),
+                new RouteCheck("operator", "versions", "", "[data-service=est] a"),
+                new RouteCheck("operator", "versions/migration", "?service=est&from=1&to=2", DIAGRAM),
+                new RouteCheck("analyst", "workbench", "", ROW),
+                new RouteCheck("analyst", "workbench/edit", sample.draft, "chancery-process-editor[data-ready]"),
+                new RouteCheck("analyst", "workbench/checks", sample.draft, ".checks li"),
+                new RouteCheck("analyst", "workbench/scenarios", sample.draft, "[data-scenario]"),
+                new RouteCheck("analyst", "workbench/changes", sample.draft, ".change-list li"),
+                new RouteCheck("analyst", "workbench/backtest", sample.draft, "#backtest-start"),
+                new RouteCheck("analyst", "workbench/approval", sample.draft, "[data-of=scenarios][data-verdict=GOOD]"),
+                new RouteCheck("analyst", "workbench/timeline", sample.draft, ROW),
+                new RouteCheck("analyst", "workbench/compare", "?before=est:1&after=est:2", ".change-list"),
+                new RouteCheck("analyst", "insights", "?service=est", "#variants tbody tr, .empty"),
+                new RouteCheck("analyst", "in-force", "?service=est", "#in-force-proof"),
+                new RouteCheck("officer", "erasures", "", ROW),
+                new RouteCheck("admin", "models", "", ROW),
+                new RouteCheck("admin", "organisation", "?of=amr", ROW),
+                new RouteCheck("admin", "ledger", "", ROW),
+                new RouteCheck("admin", "audit", "", ".screen > .primary"),
+                new RouteCheck("admin", "sign-ins", "", ROW),
+                new RouteCheck("admin", "nodes", "", ".rows, .empty"), // ClusterIT covers this screen with data
+                new RouteCheck("admin", "city", "", ".screen .empty"),
+                new RouteCheck("admin", "devices", "", ".devices .notice"),
+                new RouteCheck("admin", "shards", "", ROW));
     }
 
     @AfterAll
     static void close() {
-        office.close();
+        console.close();
     }
 
     @Test
@@ -106,44 +106,44 @@ class EveryRouteIT {
                         .filter(type -> type.isAnnotatedWith(Route.class))
                         .map(type -> type.getAnnotationOfType(Route.class).value())
                         .toList();
-        assertThat(visits).extracting(Visit::route).containsExactlyInAnyOrderElementsOf(routes);
+        assertThat(checks).extracting(RouteCheck::route).containsExactlyInAnyOrderElementsOf(routes);
     }
 
     @Test
-    void noneHasAnythingToMend() throws Exception {
-        Gallery gallery = new Gallery(Path.of("target", "screens"));
-        CodeSniffer sniffer = new CodeSniffer();
+    void noRouteHasViolations() throws Exception {
+        ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+        HtmlCodeSniffer sniffer = new HtmlCodeSniffer();
         List<String> errors = new ArrayList<>();
-        Map<String, List<Visit>> byPerson = new LinkedHashMap<>();
+        Map<String, List<RouteCheck>> byPerson = new LinkedHashMap<>();
         String only = System.getProperty("chancery.routes");
-        visits.stream()
-                .filter(visit -> only == null || List.of(only.split(",")).contains(visit.route()))
-                .forEach(visit -> byPerson.computeIfAbsent(visit.person(), person -> new ArrayList<>())
-                        .add(visit));
+        checks.stream()
+                .filter(check -> only == null || List.of(only.split(",")).contains(check.route()))
+                .forEach(check -> byPerson.computeIfAbsent(check.person(), person -> new ArrayList<>())
+                        .add(check));
         assertThat(byPerson).isNotEmpty();
         byPerson.forEach((person, own) -> {
-            Page page = person.equals(NOBODY)
-                    ? office.visitor("zh-CN", ColorScheme.LIGHT, 1280, 800)
-                    : office.person(person);
-            for (Visit visit : own) {
+            Page page = person.equals(ANONYMOUS)
+                    ? console.openAnonymous("zh-CN", ColorScheme.LIGHT, 1280, 800)
+                    : console.openAs(person);
+            for (RouteCheck check : own) {
                 String name = "route-"
-                        + (visit.route().isEmpty() ? "home" : visit.route().replace('/', '-'));
+                        + (check.route().isEmpty() ? "home" : check.route().replace('/', '-'));
                 for (String language : List.of("zh-CN", "en")) {
-                    show(page, visit, language);
-                    gallery.look(page, name, language);
+                    show(page, check, language);
+                    screens.check(page, name, language);
                 }
                 sniffer.errors(page).forEach(error -> errors.add(name + ": " + error));
             }
-            office.leave();
+            console.closePages();
         });
-        errors.addAll(gallery.findings());
-        errors.addAll(office.complaints);
+        errors.addAll(screens.findings());
+        errors.addAll(console.browserErrors);
         assertThat(errors).isEmpty();
     }
 
-    private static void show(Page page, Visit visit, String language) {
-        page.context().addCookies(List.of(new Cookie("chancery-language", language).setUrl(office.address())));
-        page.navigate(office.address() + visit.route() + visit.rest());
-        page.locator(visit.content()).first().waitFor();
+    private static void show(Page page, RouteCheck check, String language) {
+        page.context().addCookies(List.of(new Cookie("chancery-language", language).setUrl(console.address())));
+        page.navigate(console.address() + check.route() + check.urlSuffix());
+        page.locator(check.content()).first().waitFor();
     }
 }

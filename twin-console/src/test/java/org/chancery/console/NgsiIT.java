@@ -77,7 +77,7 @@ class NgsiIT {
                         URI.create(target.startsWith("http") ? target : root + target))
                 .method(method, HttpRequest.BodyPublishers.ofString(body));
         if (!user.isEmpty()) {
-            byte[] login = (user + ":" + Office.PASSWORD).getBytes(StandardCharsets.UTF_8);
+            byte[] login = (user + ":" + ConsoleFixture.PASSWORD).getBytes(StandardCharsets.UTF_8);
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
         }
         if (headers.length > 0) {
@@ -92,7 +92,7 @@ class NgsiIT {
     }
 
     @Test
-    void strangersReadTheContextsAndNothingElse_andEachRoleWhatItMay() {
+    void anonymousClientsReadOnlyContextsAndRolesAreEnforced() {
         assertThat(send("", "GET", "/jsonldContexts/city", "").body()).contains("https://chancery.org/city/aqi");
         assertStatus(send("", "GET", "/jsonldContexts", ""), 401);
         assertStatus(send("", "DELETE", "/jsonldContexts/city", ""), 401);
@@ -109,15 +109,15 @@ class NgsiIT {
     }
 
     @Test
-    void aWriteWithoutAnIdIsRefused_andNotSentToTheLogIn() {
-        HttpResponse<String> answer = send("city", "POST", "/entities//attrs", "{\"seats\":3}", JSON);
+    void writeWithoutAnIdIsRejectedAndNotSentToTheLogIn() {
+        HttpResponse<String> response = send("city", "POST", "/entities//attrs", "{\"seats\":3}", JSON);
 
-        assertStatus(answer, 400);
-        assertThat(answer.body()).contains("errors/BadRequestData");
+        assertStatus(response, 400);
+        assertThat(response.body()).contains("errors/BadRequestData");
     }
 
     @Test
-    void anOperatorDescribesChangesFindsAndDeletes() {
+    void operatorDescribesChangesFindsAndDeletes() {
         String hall = """
                 {"@context":"%s/jsonldContexts/city","id":"urn:x:hall.json","type":"Hall","name":"市政厅"}""".formatted(root);
         HttpResponse<String> created = send("city", "POST", "/entities/", hall, "Content-Type", "application/ld+json");
@@ -139,20 +139,20 @@ class NgsiIT {
     }
 
     @Test
-    void whatWasDescribedIsFoundBySparql_askedInEachOfTheThreeWays() {
+    void entityIsFoundWithEachSparqlRequestForm() {
         assertStatus(
                 send("city", "POST", "/entities", "{\"id\":\"urn:x:q\",\"type\":\"Quay\",\"name\":\"码头\"}", JSON), 201);
         String query = "SELECT ?quay { ?quay a ngsi:Quay ; city:name '码头' }";
         String form = "query=" + URLEncoder.encode(query, StandardCharsets.UTF_8);
         String sparql = site + "/sparql";
 
-        for (HttpResponse<String> answer : List.of(
+        for (HttpResponse<String> response : List.of(
                 send("auditor", "GET", sparql + "?" + form, ""),
                 send("auditor", "POST", sparql, form, JSON[0], "application/x-www-form-urlencoded"),
                 send("auditor", "POST", sparql, query, JSON[0], "application/sparql-query"))) {
-            assertStatus(answer, 200);
-            assertThat(answer.body()).contains("urn:x:q");
-            assertThat(answer.headers().firstValue(JSON[0]).orElseThrow())
+            assertStatus(response, 200);
+            assertThat(response.body()).contains("urn:x:q");
+            assertThat(response.headers().firstValue(JSON[0]).orElseThrow())
                     .startsWith("application/sparql-results+json");
         }
         assertStatus(send("", "GET", sparql + "?" + form, ""), 401);
@@ -161,16 +161,16 @@ class NgsiIT {
     }
 
     @Test
-    void theDescriptionNeedsNoAccount() {
-        HttpResponse<String> answer = send("", "GET", site + "/api/openapi.json", "");
+    void descriptionNeedsNoAccount() {
+        HttpResponse<String> response = send("", "GET", site + "/api/openapi.json", "");
 
-        assertStatus(answer, 200);
-        assertThat(new JsonMapper().readTree(answer.body()).path("paths").propertyNames())
+        assertStatus(response, 200);
+        assertThat(new JsonMapper().readTree(response.body()).path("paths").propertyNames())
                 .contains("/sparql", "/ngsi-ld/v1/entities", "/api/cases/{number}");
     }
 
     @Test
-    void theSettingSaysWhereNotificationsMayGo() {
+    void settingSaysWhereNotificationsMayGo() {
         String subscription = """
                 {"type":"Subscription","entities":[{"type":"None"}],"notification":{"endpoint":{"uri":"%s"}}}""";
 

@@ -22,10 +22,10 @@ import java.time.ZoneId;
 import java.util.Base64;
 import java.util.regex.Pattern;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Integrity;
-import org.chancery.engine.h2.H2Folder;
-import org.chancery.ledger.CasePage;
-import org.chancery.ledger.Quorum;
+import org.chancery.engine.IntegrityService;
+import org.chancery.engine.h2.H2Directory;
+import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.LedgerNode;
 import org.chancery.ledger.Receipt;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -46,41 +46,41 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Suite.ACCESSIBILITY)
 class ScreensIT {
 
-    private static final Path PICTURES = Path.of("target", "screens");
+    private static final Path SCREENSHOTS = Path.of("target", "screens");
 
     /** The example verifier key from C2SP signed-note: well-formed, but unknown here. */
-    private static final String FOREIGN = "example.com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k";
+    private static final String FOREIGN_KEY = "example.com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k";
 
     private static final ZoneId ZONE = ZoneId.of("Asia/Shanghai");
 
     @TempDir
     static Path data;
 
-    private static Office office;
-    private static FiledCase filed;
-    private static FiledCase refused;
-    private Gallery gallery;
+    private static ConsoleFixture console;
+    private static RegistrationCaseFixture openCase;
+    private static RegistrationCaseFixture refused;
+    private ScreenChecker screens;
 
     @BeforeAll
     static void open() {
-        office = new Office(data);
-        filed = FiledCase.rejectedByTheBank(office);
-        refused = FiledCase.refused(office);
+        console = new ConsoleFixture(data);
+        openCase = RegistrationCaseFixture.createRejectedByBank(console);
+        refused = RegistrationCaseFixture.createRefused(console);
     }
 
     @AfterAll
     static void close() {
-        office.close();
+        console.close();
     }
 
     @AfterEach
-    void goHome() {
-        office.leave();
+    void closePages() {
+        console.closePages();
     }
 
     @Test
-    void theKeyboardComesToTheContentAtOnce() {
-        Page page = enter("auditor", "zh-CN");
+    void keyboardComesToTheContentAtOnce() {
+        Page page = openPage("auditor", "zh-CN");
         page.locator(".screen > .primary").waitFor();
         page.keyboard().press("Tab");
         assertThat(page.locator(".skip")).isFocused();
@@ -90,85 +90,85 @@ class ScreensIT {
         assertThat(page.locator(".screen > .primary")).isFocused();
     }
 
-    private Page enter(String person, String language) {
-        gallery = new Gallery(PICTURES);
+    private Page openPage(String person, String language) {
+        screens = new ScreenChecker(SCREENSHOTS);
         return person.isEmpty()
-                ? office.visitor(language, ColorScheme.LIGHT, 1280, 800)
-                : office.person(person, language, ColorScheme.LIGHT, 1280, 800);
+                ? console.openAnonymous(language, ColorScheme.LIGHT, 1280, 800)
+                : console.openAs(person, language, ColorScheme.LIGHT, 1280, 800);
     }
 
-    private void nothingToMend() {
-        assertThat(gallery.findings()).isEmpty();
-        assertThat(office.complaints).isEmpty();
+    private void assertNoPageProblems() {
+        assertThat(screens.findings()).isEmpty();
+        assertThat(console.browserErrors).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void aVisitor(String language) throws Exception {
-        Page page = enter("", language);
+        Page page = openPage("", language);
         page.navigate("login");
         page.locator(".demo").waitFor();
-        gallery.look(page, "login", language);
+        screens.check(page, "login", language);
         page.navigate("login?error");
         page.locator(".demo").waitFor();
-        gallery.look(page, "login-wrong", language);
+        screens.check(page, "login-wrong", language);
 
         page.navigate("verify");
         page.locator("#receipt-file").waitFor();
-        gallery.look(page, "verify", language);
-        office.awaitCheckpoint();
-        Receipt receipt = office.part(Engine.class)
+        screens.check(page, "verify", language);
+        console.awaitCheckpoint();
+        Receipt receipt = console.bean(Engine.class)
                 .cases()
-                .receipt(FiledCase.actor(office, "founder"), filed.number(), lastLeaf());
+                .receipt(RegistrationCaseFixture.actor(console, "founder"), openCase.number(), lastLeaf());
         Path file = Files.writeString(data.resolve("kept.receipt"), receipt.text());
         page.locator("#receipt-file").setInputFiles(file);
         page.locator("[data-verdict=done]").waitFor();
-        gallery.look(page, "verify-valid", language);
+        screens.check(page, "verify-valid", language);
         Path forged =
                 Files.writeString(data.resolve("forged.receipt"), receipt.text().replaceFirst("\"v\":\\d", "\"v\":9"));
         page.locator("#receipt-file").setInputFiles(forged);
         page.locator("[data-verdict=problem]").waitFor();
-        gallery.look(page, "verify-altered", language);
+        screens.check(page, "verify-altered", language);
         page.locator(".key-box summary").click();
-        page.locator("#log-key").fill(FOREIGN);
+        page.locator("#log-key").fill(FOREIGN_KEY);
         page.locator("#log-key").blur();
         page.locator("[data-verdict=problem]").waitFor();
-        gallery.look(page, "verify-unknown", language);
-        nothingToMend();
+        screens.check(page, "verify-unknown", language);
+        assertNoPageProblems();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void thePageOfACase(String language) throws Exception {
-        Page page = enter("", language);
-        CasePage whole = office.part(Engine.class).cases().page(FiledCase.actor(office, "founder"), filed.number());
-        String key = office.part(Quorum.class).verifierKey();
+        Page page = openPage("", language);
+        CaseProofPage whole = console.bean(Engine.class).cases().proofPage(RegistrationCaseFixture.actor(console, "founder"), openCase.number());
+        String key = console.bean(LedgerNode.class).verifierKey();
         Path file =
                 Files.writeString(data.resolve("case.html"), whole.html("https://permits.example/verify", key, ZONE));
         page.navigate(file.toUri().toString());
         page.locator("[data-verdict=done]").waitFor();
-        gallery.look(page, "page-valid", language);
+        screens.check(page, "page-valid", language);
         if (language.equals("en")) {
             page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
-            page.pdf(new Page.PdfOptions().setPath(PICTURES.resolve("page-print.pdf")));
+            page.pdf(new Page.PdfOptions().setPath(SCREENSHOTS.resolve("page-print.pdf")));
             page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.SCREEN));
         }
-        page.locator("#log-key").fill(FOREIGN);
+        page.locator("#log-key").fill(FOREIGN_KEY);
         page.locator("#log-key").blur();
         page.locator("[data-verdict=problem]").waitFor();
-        gallery.look(page, "page-unknown", language);
-        CasePage changed = new CasePage(whole.receipts().reversed(), whole.deployment(), whole.files());
+        screens.check(page, "page-unknown", language);
+        CaseProofPage changed = new CaseProofPage(whole.receipts().reversed(), whole.deployment(), whole.files());
         Files.writeString(file, changed.html("https://permits.example/verify", key, ZONE));
         page.reload();
         page.locator("[data-verdict=problem]").waitFor();
-        gallery.look(page, "page-altered", language);
-        nothingToMend();
+        screens.check(page, "page-altered", language);
+        assertNoPageProblems();
     }
 
     private static long lastLeaf() {
-        return office.part(Engine.class)
+        return console.bean(Engine.class)
                 .cases()
-                .trail(FiledCase.actor(office, "founder"), filed.number())
+                .auditTrail(RegistrationCaseFixture.actor(console, "founder"), openCase.number())
                 .getLast()
                 .leaf();
     }
@@ -176,9 +176,9 @@ class ScreensIT {
     /** Navigates from a history entry to the case's state at that time, and back. */
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
-    void aCaseAsItStood(String language) {
-        Page page = enter("founder", language);
-        page.navigate("case/" + filed.number());
+    void caseAtAnEarlierEntry(String language) {
+        Page page = openPage("founder", language);
+        page.navigate("case/" + openCase.number());
         Locator then = page.locator(".trail-foot a[href*='at=']");
         then.last().waitFor();
         String now = page.locator(".standing").textContent();
@@ -194,210 +194,210 @@ class ScreensIT {
         page.reload(); // the URL holds the point in time
         assertThat(banner).isVisible();
         page.locator(".djs-element").first().waitFor();
-        gallery.look(page, "case-then", language);
+        screens.check(page, "case-then", language);
 
         String at = page.url().replaceAll(".*at=", "");
-        assertThat(asked(page, "?at=" + at).text())
+        assertThat(fetchCase(page, "?at=" + at).text())
                 .contains("\"status\":\"OPEN\"")
-                .isNotEqualTo(asked(page, "").text());
-        assertThat(asked(page, "?at=0").status()).as("an entry of no case").isEqualTo(404);
-        assertThat(asked(page, "").headers()).as("the page keeps its session").doesNotContainKey("set-cookie");
+                .isNotEqualTo(fetchCase(page, "").text());
+        assertThat(fetchCase(page, "?at=0").status()).as("an entry of no case").isEqualTo(404);
+        assertThat(fetchCase(page, "").headers()).as("the page keeps its session").doesNotContainKey("set-cookie");
         banner.locator("a").click();
         assertThat(page).not().hasURL(Pattern.compile("at="));
         assertThat(banner).isHidden();
         assertThat(page.locator(".standing")).hasText(now);
-        page.navigate("case/" + filed.number() + "?at=0");
+        page.navigate("case/" + openCase.number() + "?at=0");
         page.locator("h1").waitFor();
-        gallery.look(page, "case-then-lost", language);
-        nothingToMend();
+        screens.check(page, "case-then-lost", language);
+        assertNoPageProblems();
     }
 
-    private static APIResponse asked(Page page, String query) {
-        String founder = Base64.getEncoder().encodeToString(("founder:" + Office.PASSWORD).getBytes(UTF_8));
+    private static APIResponse fetchCase(Page page, String query) {
+        String founder = Base64.getEncoder().encodeToString(("founder:" + ConsoleFixture.PASSWORD).getBytes(UTF_8));
         return page.request()
                 .get(
-                        "api/cases/" + filed.number() + query,
+                        "api/cases/" + openCase.number() + query,
                         RequestOptions.create().setHeader("Authorization", "Basic " + founder));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void anApplicant(String language) {
-        Page page = enter("founder", language);
+        Page page = openPage("founder", language);
         page.locator(".services a").first().waitFor();
-        gallery.look(page, "services", language);
+        screens.check(page, "services", language);
         page.navigate("apply/form/est");
-        new FormJs(page);
-        gallery.look(page, "apply", language);
+        new FormJsPage(page);
+        screens.check(page, "apply", language);
         page.reload();
-        FormJs form = new FormJs(page);
+        FormJsPage form = new FormJsPage(page);
         assertThat(page.locator("chancery-form > .hint")).hasCount(0); // nothing was typed, so nothing is restored
-        form.text("legalRepId", "650102199003074517").send();
+        form.text("legalRepId", "650102199003074517").submit();
         page.locator(".error-summary").waitFor();
-        gallery.look(page, "apply-wrong", language);
-        page.navigate("applied/" + filed.number());
+        screens.check(page, "apply-wrong", language);
+        page.navigate("applied/" + openCase.number());
         page.locator(".confirmation").waitFor();
-        gallery.look(page, "applied", language);
+        screens.check(page, "applied", language);
         page.navigate("cases");
         page.locator(".rows td").first().waitFor();
-        gallery.look(page, "cases-mine", language);
+        screens.check(page, "cases-mine", language);
         page.navigate("cases?q=nowhere");
         page.locator(".empty").waitFor();
-        gallery.look(page, "cases-none", language);
-        page.navigate("case/" + filed.number());
+        screens.check(page, "cases-none", language);
+        page.navigate("case/" + openCase.number());
         page.locator(".djs-element").first().waitFor();
-        gallery.look(page, "case", language);
+        screens.check(page, "case", language);
         page.navigate("case/" + refused.number());
         page.locator(".djs-element").first().waitFor();
-        gallery.look(page, "case-refused", language);
+        screens.check(page, "case-refused", language);
         page.navigate("inbox");
         page.locator(".empty").waitFor();
-        gallery.look(page, "asked-none", language);
+        screens.check(page, "asked-none", language);
         page.navigate("nowhere");
         page.locator("h1").waitFor();
-        gallery.look(page, "lost", language);
-        nothingToMend();
+        screens.check(page, "lost", language);
+        assertNoPageProblems();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void aClerk(String language) {
-        Page page = enter("bank", language);
+        Page page = openPage("bank", language);
         page.locator(".task-list a").first().waitFor();
-        gallery.look(page, "inbox", language);
+        screens.check(page, "inbox", language);
         page.locator(".task-list a").first().click();
         page.locator("chancery-form form").waitFor();
-        gallery.look(page, "task-free", language);
-        P01BrowserIT.claim(page);
-        new FormJs(page).send();
+        screens.check(page, "task-free", language);
+        BusinessRegistrationBrowserIT.claim(page);
+        new FormJsPage(page).submit();
         assertThat(page.locator(".error-summary")).isVisible();
-        gallery.look(page, "task-wrong", language);
-        Patiently.until(page, page.locator(".holding .plain")::click, page.locator(".holding .primary"));
-        page.navigate("case/" + filed.number());
+        screens.check(page, "task-wrong", language);
+        BrowserRetry.until(page, page.locator(".holding .plain")::click, page.locator(".holding .primary"));
+        page.navigate("case/" + openCase.number());
         page.locator(".djs-element").first().waitFor();
-        gallery.look(page, "case-clerk", language);
-        nothingToMend();
+        screens.check(page, "case-clerk", language);
+        assertNoPageProblems();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void anAuditor(String language) throws SQLException {
-        Page page = enter("auditor", language);
+        Page page = openPage("auditor", language);
         page.locator(".screen > .primary").click();
         page.locator(".audit-result .notice-done").waitFor();
-        gallery.look(page, "audit", language);
-        behindTheEngine("update CH_CASE set STATUS_ = 'GRANTED' where STATUS_ = 'OPEN'");
+        screens.check(page, "audit", language);
+        tamperWithDatabase("update CH_CASE set STATUS_ = 'GRANTED' where STATUS_ = 'OPEN'");
         try {
             page.locator(".screen > .primary").click();
             page.locator(".audit-result .notice-problem").waitFor();
-            gallery.look(page, "audit-differs", language);
+            screens.check(page, "audit-differs", language);
         } finally {
-            behindTheEngine("update CH_CASE set STATUS_ = 'OPEN' where STATUS_ = 'GRANTED'");
+            tamperWithDatabase("update CH_CASE set STATUS_ = 'OPEN' where STATUS_ = 'GRANTED'");
         }
         // The integrity scan may have seen the change; clear its alarm before the following screens.
-        Integrity integrity = office.part(Engine.class).integrity();
-        assertThat(integrity.check(Duration.ofSeconds(60)).agrees()).isTrue();
+        IntegrityService integrity = console.bean(Engine.class).integrity();
+        assertThat(integrity.check(Duration.ofSeconds(60)).isConsistent()).isTrue();
         page.navigate("ledger");
         page.locator(".rows td").first().waitFor();
-        gallery.look(page, "ledger", language);
+        screens.check(page, "ledger", language);
         withoutAQuorum(() -> {
             page.locator(".notice-problem").waitFor();
-            gallery.look(page, "ledger-stopped", language);
+            screens.check(page, "ledger-stopped", language);
         });
         page.navigate("cases");
         page.locator(".rows td").first().waitFor();
-        gallery.look(page, "cases", language);
-        nothingToMend();
+        screens.check(page, "cases", language);
+        assertNoPageProblems();
     }
 
     /** Rows are changed outside the engine; the administrator sees an alarm on any screen and restores them. */
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void anAdministrator(String language) throws SQLException {
-        Page page = enter("admin", language);
+        Page page = openPage("admin", language);
         page.navigate("cases");
         page.locator(".rows td").first().waitFor();
         Locator alarm = page.locator("[role=alert] a.status-chip");
         assertThat(alarm).isHidden();
-        behindTheEngine("update CH_CASE set STATUS_ = 'GRANTED' where STATUS_ = 'OPEN'");
-        Integrity integrity = office.part(Engine.class).integrity();
+        tamperWithDatabase("update CH_CASE set STATUS_ = 'GRANTED' where STATUS_ = 'OPEN'");
+        IntegrityService integrity = console.bean(Engine.class).integrity();
         assertThat(integrity.check(Duration.ofSeconds(60)).differing()).isPositive();
         alarm.click();
         page.locator("#restore-ground").fill("rows were edited in a drill");
-        gallery.look(page, "audit-alarm", language);
-        Patiently.until(page, page.locator(".integrity .primary")::click, page.locator(".integrity .notice-done"));
+        screens.check(page, "audit-alarm", language);
+        BrowserRetry.until(page, page.locator(".integrity .primary")::click, page.locator(".integrity .notice-done"));
         assertThat(page.locator(".integrity .notice-problem")).isHidden();
-        gallery.look(page, "audit-restored", language);
-        assertThat(integrity.check(Duration.ofSeconds(60)).agrees()).isTrue();
+        screens.check(page, "audit-restored", language);
+        assertThat(integrity.check(Duration.ofSeconds(60)).isConsistent()).isTrue();
         assertThat(alarm).isHidden();
-        nothingToMend();
+        assertNoPageProblems();
     }
 
-    private static void behindTheEngine(String change) throws SQLException {
-        try (Connection beside = DriverManager.getConnection(new H2Folder(data.resolve("engine/h2")).url(), "sa", "");
-                Statement statement = beside.createStatement()) {
+    private static void tamperWithDatabase(String change) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(new H2Directory(data.resolve("engine/h2")).url(), "sa", "");
+                Statement statement = connection.createStatement()) {
             assertThat(statement.executeUpdate(change)).isPositive();
         }
     }
 
-    private static void withoutAQuorum(Runnable look) {
-        Quorum quorum = office.part(Quorum.class);
+    private static void withoutAQuorum(Runnable check) {
+        LedgerNode quorum = console.bean(LedgerNode.class);
         quorum.stop("voter-2");
         quorum.stop("voter-3");
         try {
-            look.run();
+            check.run();
         } finally {
             quorum.start("voter-2");
             quorum.start("voter-3");
         }
-        Office.awaitRecording(office.part(Engine.class));
+        ConsoleFixture.awaitWritable(console.bean(Engine.class));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void anAnalyst(String language) {
-        Page page = enter("analyst", language);
+        Page page = openPage("analyst", language);
         page.locator(".workbench-list .empty").waitFor();
-        gallery.look(page, "workbench-empty", language);
+        screens.check(page, "workbench-empty", language);
         page.navigate("models");
         page.locator(".djs-element").first().waitFor();
-        gallery.look(page, "models", language);
-        nothingToMend();
+        screens.check(page, "models", language);
+        assertNoPageProblems();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"zh-CN", "en"})
     void dataOfficers(String language) throws Exception {
-        Page page = enter("officer", language);
-        page.navigate("erasures?case=" + filed.number());
+        Page page = openPage("officer", language);
+        page.navigate("erasures?case=" + openCase.number());
         Locator persons = page.locator(".erasure-persons");
         persons.locator("td .action").first().click();
         persons.locator("select").waitFor();
         assertThat(page.locator(".erasures > .search-bar")).hasCount(1); // no city, no households
-        gallery.look(page, "erasures-held", language);
+        screens.check(page, "erasures-held", language);
         page.navigate("erasures?case=" + refused.number());
         persons.locator("td .action").first().click();
         persons.locator("select").selectOption("CONSENT_WITHDRAWN");
         persons.locator(".search-bar .primary").click();
         page.locator(".erasure-decision .holding .plain").waitFor();
-        gallery.look(page, "erasures-requested", language);
+        screens.check(page, "erasures-requested", language);
         String address = page.url();
-        office.leave();
+        console.closePages();
 
-        page = office.person("officer2", language, ColorScheme.LIGHT, 1280, 800);
+        page = console.openAs("officer2", language, ColorScheme.LIGHT, 1280, 800);
         page.navigate(address);
         page.locator(".erasure-decision .primary").waitFor();
-        gallery.look(page, "erasures-decide", language);
+        screens.check(page, "erasures-decide", language);
         page.locator(".erasure-decision .primary").click();
         Locator certificate = page.locator(".erasure-decision a[download]");
         certificate.waitFor();
-        gallery.look(page, "erasures-done", language);
-        office.awaitCheckpoint();
-        Download kept = page.waitForDownload(certificate::click);
-        assertThat(Files.readString(kept.path())).contains("\"type\":\"erased\"", "CONSENT_WITHDRAWN");
+        screens.check(page, "erasures-done", language);
+        console.awaitCheckpoint();
+        Download download = page.waitForDownload(certificate::click);
+        assertThat(Files.readString(download.path())).contains("\"type\":\"erased\"", "CONSENT_WITHDRAWN");
         page.navigate("case/" + refused.number());
         page.locator(".djs-element").first().waitFor();
-        gallery.look(page, "case-erased", language);
-        nothingToMend();
+        screens.check(page, "case-erased", language);
+        assertNoPageProblems();
     }
 }

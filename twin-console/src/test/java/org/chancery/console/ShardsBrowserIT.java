@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.chancery.CommandRun;
-import org.chancery.engine.Shards;
-import org.chancery.engine.trial.Insistence;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -28,122 +28,122 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.CLUSTER)
 class ShardsBrowserIT {
 
-    private static final Gallery GALLERY = new Gallery(Path.of("target", "screens"));
+    private static final ScreenChecker SCREENS = new ScreenChecker(Path.of("target", "screens"));
 
     @TempDir
     static Path data;
 
-    private static Office office;
+    private static ConsoleFixture console;
     private static Page admin;
     private static String number;
 
     @BeforeAll
     static void open() {
-        office = new Office(data);
-        admin = office.person("admin");
+        console = new ConsoleFixture(data);
+        admin = console.openAs("admin");
     }
 
     @AfterAll
     static void close() {
-        office.close();
+        console.close();
     }
 
     /** Each step uses the shard and the case that the earlier steps created. */
     @Test
     void shardIsAddedUsedAndAudited() throws Exception {
-        aShardIsAddedOnlyOnceThatIsConfirmed();
-        aCaseIsWorkedThereAndAStrangerVerifiesItsReceipt();
-        theCaseLeadsToItsLedgerAndTheShardIsAuditedByItself();
-        programsFindTheShardUnderItsName();
-        theCommandListsAndSaysWhatIsWrong();
-        aShardThatCannotStartIsNamedAndTheNodeStaysReady();
+        addShardWithConfirmation();
+        processCaseAndVerifyReceipt();
+        openShardLedgerAndAudit();
+        checkApiAccessByShardName();
+        checkShardsCommand();
+        checkNodeStaysReadyWhenShardFails();
     }
 
-    private void aShardIsAddedOnlyOnceThatIsConfirmed() {
+    private void addShardWithConfirmation() {
         admin.navigate("shards");
         admin.locator("#shard-jurisdictions").fill("6502，650102");
-        name("East");
+        enterName("East");
         confirm(admin.locator(".notice-problem:has-text('小写')"));
 
-        name("east");
-        GALLERY.look(admin, "shards-confirm", "zh-CN");
-        assertThat(office.part(Shards.class).all()).hasSize(1);
+        enterName("east");
+        SCREENS.check(admin, "shards-confirm", "zh-CN");
+        assertThat(console.bean(ShardRegistry.class).all()).hasSize(1);
         confirm(admin.locator(".notice-done"));
 
         assertThat(admin.locator("tbody tr").last()).containsText(Pattern.compile("east650102.*6502voter-1存证服务正常"));
     }
 
-    private static void name(String name) {
+    private static void enterName(String name) {
         admin.locator("#shard-name").fill(name);
         admin.getByText("下一步").click();
         assertThat(admin.locator(".notice-note")).containsText(name);
     }
 
-    private static void confirm(Locator answer) {
-        Locator sure = admin.locator(".notice-note .primary");
-        sure.click();
+    private static void confirm(Locator expected) {
+        Locator confirmButton = admin.locator(".notice-note .primary");
+        confirmButton.click();
         Runnable again = () -> {
             admin.getByText("下一步").click();
-            sure.click();
+            confirmButton.click();
         };
-        Patiently.answered(admin, again, answer);
+        BrowserRetry.awaitOrRetry(admin, again, expected);
     }
 
-    private void aCaseIsWorkedThereAndAStrangerVerifiesItsReceipt() {
-        number = FiledCase.file(office, FiledCase.COMPANY);
+    private void processCaseAndVerifyReceipt() {
+        number = RegistrationCaseFixture.submit(console, RegistrationCaseFixture.COMPANY);
         assertThat(number).endsWith("-EAST");
         admin.navigate("case/" + number);
         assertThat(admin.locator(".tokens li")).hasCount(2);
 
-        Page registrar = office.person("registrar");
+        Page registrar = console.openAs("registrar");
         registrar.locator(".task-list a").first().click();
-        P01BrowserIT.claim(registrar);
-        new FormJs(registrar).tick("准予登记").sendUntil(registrar.locator(".notice-done"));
+        BusinessRegistrationBrowserIT.claim(registrar);
+        new FormJsPage(registrar).tick("准予登记").submitUntil(registrar.locator(".notice-done"));
         registrar.context().close();
         assertThat(admin.locator(".tokens li")).hasCount(7); // pushed, not reloaded
-        picture("case-shard");
+        screenshot("case-shard");
 
-        office.awaitCheckpoint("east");
+        console.awaitCheckpoint("east");
         Path receipt = data.resolve("east.receipt");
         admin.waitForDownload(admin.locator(".trail-foot a[download]").last()::click)
                 .saveAs(receipt);
         assertThat(receipt).content(StandardCharsets.UTF_8).contains("\nchancery.local/east\n");
-        Page stranger = office.visitor("en", ColorScheme.LIGHT, 1280, 800);
-        stranger.navigate("verify");
-        stranger.locator("#receipt-file").setInputFiles(receipt);
-        assertThat(stranger.locator("[data-verdict=done] .notice-title")).containsText("Valid");
-        stranger.context().close();
+        Page anonymous = console.openAnonymous("en", ColorScheme.LIGHT, 1280, 800);
+        anonymous.navigate("verify");
+        anonymous.locator("#receipt-file").setInputFiles(receipt);
+        assertThat(anonymous.locator("[data-verdict=done] .notice-title")).containsText("Valid");
+        anonymous.context().close();
     }
 
-    private void theCaseLeadsToItsLedgerAndTheShardIsAuditedByItself() {
+    private void openShardLedgerAndAudit() {
         admin.locator(".case-head a").click();
         assertThat(admin.locator(".facts").first()).containsText("chancery.local/east");
         assertThat(admin.locator("a[href='ledgers/east/checkpoint']")).isVisible();
-        picture("ledger-shard");
+        screenshot("ledger-shard");
 
         admin.navigate("audit");
         admin.getByText("分片 east").click();
         assertThat(admin.locator(".filters [aria-current]")).hasText("分片 east");
         admin.locator(".screen > .primary").click();
         assertThat(admin.locator(".audit-result .notice-done")).isVisible();
-        picture("audit-shard");
+        screenshot("audit-shard");
 
-        Page english = office.person("admin", "en", ColorScheme.LIGHT, 1280, 800);
+        Page english = console.openAs("admin", "en", ColorScheme.LIGHT, 1280, 800);
         english.navigate("shards");
         assertThat(english.locator("tbody tr")).hasCount(2);
-        GALLERY.look(english, "shards", "en");
+        SCREENS.check(english, "shards", "en");
         english.context().close();
 
-        assertThat(GALLERY.findings()).isEmpty();
-        assertThat(office.complaints).isEmpty();
+        assertThat(SCREENS.findings()).isEmpty();
+        assertThat(console.browserErrors).isEmpty();
     }
 
-    private static void picture(String name) {
+    private static void screenshot(String name) {
         admin.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target", "screens", name + "-zh-CN.png")));
     }
 
-    private void programsFindTheShardUnderItsName() throws Exception {
-        Program administrator = Program.of(office, "admin");
+    private void checkApiAccessByShardName() throws Exception {
+        ApiClientFixture administrator = ApiClientFixture.of(console, "admin");
         assertThat(administrator.json("engine-rest/engine").findValuesAsString("name"))
                 .containsExactly("main", "east");
         assertThat(administrator.json("engine-rest/task")).isEmpty();
@@ -159,33 +159,33 @@ class ShardsBrowserIT {
                 .asString();
         assertThat(administrator.get(receipt).body()).contains("\nchancery.local/east\n");
 
-        Program founder = Program.of(office, "founder");
+        ApiClientFixture founder = ApiClientFixture.of(console, "founder");
         assertThat(founder.get("api/shards").statusCode()).isEqualTo(403);
         assertThat(founder.get("engine-rest/engine/east/task").body()).contains("rest.role");
     }
 
-    private void theCommandListsAndSaysWhatIsWrong() {
-        assertThat(CommandRun.shards(office.address(), Office.PASSWORD, "list").text())
+    private void checkShardsCommand() {
+        assertThat(CommandRun.shards(console.address(), ConsoleFixture.PASSWORD, "list").text())
                 .containsPattern("east .* entries: \\d+  jurisdictions: 650102, 6502");
-        CommandRun refused = CommandRun.shards(office.address(), Office.PASSWORD, "add", "west", "6501");
-        assertThat(refused.text()).contains("6501 overlaps");
-        assertThat(refused.exit()).isOne();
+        CommandRun rejected = CommandRun.shards(console.address(), ConsoleFixture.PASSWORD, "add", "west", "6501");
+        assertThat(rejected.text()).contains("6501 overlaps");
+        assertThat(rejected.exit()).isOne();
     }
 
     /** A file blocks the creation of the shard's database directory. */
-    private void aShardThatCannotStartIsNamedAndTheNodeStaysReady() throws Exception {
+    private void checkNodeStaysReadyWhenShardFails() throws Exception {
         Files.createFile(data.resolve("engine/shards/west"));
         admin.navigate("cases");
-        new Insistence(Duration.ofSeconds(60)).addShard(office.part(Shards.class), "west", "6531");
+        new RetryingClient(Duration.ofSeconds(60)).addShard(console.bean(ShardRegistry.class), "west", "6531");
 
         assertThat(admin.locator(".notice-note")).containsText("west");
         assertThat(admin.locator("tbody")).containsText(number);
         assertThat(admin.locator("span.status-chip")).hasText("部分暂停");
-        picture("cases-left-out");
-        Program operator = Program.withToken(
-                office, Files.readString(data.resolve("node.token")).strip());
+        screenshot("cases-left-out");
+        ApiClientFixture operator = ApiClientFixture.withToken(
+                console, Files.readString(data.resolve("node.token")).strip());
         assertThat(operator.get("actuator/health/readiness").statusCode()).isEqualTo(200);
-        assertThat(operator.once("actuator/health").body()).contains("\"west\":\"NOT_RUNNING\"", "OUT_OF_SERVICE");
+        assertThat(operator.getOnce("actuator/health").body()).contains("\"west\":\"NOT_RUNNING\"", "OUT_OF_SERVICE");
         assertThat(operator.get("actuator/prometheus").body())
                 .contains(
                         "chancery_shards_away 1.0",

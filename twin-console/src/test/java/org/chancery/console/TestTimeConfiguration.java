@@ -22,7 +22,8 @@ class TestTimeConfiguration {
 
     /**
      * Start argument that replaces the system clock with one that runs on from Monday, 23 November 2026, 09:00 in
-     * Shanghai. A test's own clock bean is kept. Leave it out if another process must agree with the application's time.
+     * Shanghai. A test's own clock bean is kept. Leave it out if another process must agree with the application's
+     * time.
      */
     static final String MONDAY_MORNING = "--" + PROPERTY + "=true";
 

@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Edition;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Workbench;
+import org.chancery.engine.WorkbenchServices;
 import org.junit.jupiter.api.Test;
 
 /** Tests a business registration draft's changes: as text, side by side, and through a shared link. */
 abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
 
-    private static final String IN_STEP = """
+    private static final String IN_SYNC = """
             (wider) => {
               const [one, other] = [...document.querySelectorAll('chancery-diagram')]
                   .map(({ viewer }) => viewer.get('canvas').viewbox());
@@ -29,18 +29,18 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
             }""";
 
     @Test
-    void anAnalystSeesEachChangeAndAnAuditorTheSameByItsLink() {
-        Engine engine = office.part(Engine.class);
-        Workbench workbench = engine.workbench();
-        Actor analyst = FiledCase.actor(office, "analyst");
-        String draft = workbench.drafts().begin(analyst, new Edition.Deployed("est", 1), "2027");
-        Edition.Drafted first = new Edition.Drafted(draft, 1);
+    void analystSeesEachChangeAndAnAuditorTheSameByItsLink() {
+        Engine engine = console.bean(Engine.class);
+        WorkbenchServices workbench = engine.workbench();
+        Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
+        String draft = workbench.drafts().createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "2027");
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(draft, 1);
         ModelFiles base = workbench.drafts().files(analyst, first);
-        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
         page.navigate("workbench/changes?draft=" + draft);
         assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
-        workbench.drafts().save(analyst, first, changed(base), Set.of());
+        workbench.drafts().save(analyst, first, changedFiles(base), Set.of());
         assertThat(page.locator(".change-list > ol > li")).containsText(new String[] {
             "department: was “bank”, is “tax”",
             "“Invoice quota”, row 4, Invoices a month at most: was 50, is 80.",
@@ -51,15 +51,15 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         });
         assertThat(page.locator("[data-filter='']")).hasText("All changes: 6");
         page.locator(".side-after[data-ready]").waitFor();
-        gallery.look(page, "changes-process", "en");
+        screens.check(page, "changes-process", "en");
 
         sentence(page, "row 4").press("Enter");
         assertThat(page.locator(".side-pair td[data-tone] code")).hasText(new String[] {"50", "80"});
-        gallery.look(page, "changes-table", "en");
+        screens.check(page, "changes-table", "en");
         sentence(page, "maximum length").click();
         assertThat(page.locator(".side-after .tone-changed.is-sought")).containsText("maxLength 80");
-        gallery.look(page, "changes-form", "en");
-        diagramsGoInStep(page);
+        screens.check(page, "changes-form", "en");
+        checkDiagramsStayInSync(page);
 
         page.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
         page.locator("#copy-link").click();
@@ -68,39 +68,39 @@ abstract class WorkbenchChangesTests extends WorkbenchIT.SharedApplication {
         workbench.drafts().restore(analyst, first);
         assertThat(page.locator(".change-list")).containsText("Nothing differs");
 
-        theLinkStillShowsThem(office.person("auditor"), link);
-        assertThatThrownBy(() -> workbench.comparisons().between(FiledCase.actor(office, "registrar"), base, base))
+        checkSharedLink(console.openAs("auditor"), link);
+        assertThatThrownBy(() -> workbench.diffs().compare(RegistrationCaseFixture.actor(console, "registrar"), base, base))
                 .isInstanceOf(EngineException.NotPermitted.class);
     }
 
-    private static void diagramsGoInStep(Page page) {
+    private static void checkDiagramsStayInSync(Page page) {
         sentence(page, "was moved").click();
         Locator moved = page.locator(".side-after .djs-shape[data-element-id=invoiceQuota]");
         assertThat(moved).containsClass("tone-changed is-sought");
         assertThat(moved).isInViewport();
         Object width = page.evaluate("document.querySelector('chancery-diagram').viewer.get('canvas').viewbox().width");
         page.locator(".side-before .diagram-buttons button").nth(1).click();
-        page.waitForFunction(IN_STEP, ((Number) width).doubleValue() * 1.2);
+        page.waitForFunction(IN_SYNC, ((Number) width).doubleValue() * 1.2);
     }
 
-    private void theLinkStillShowsThem(Page page, String link) {
+    private void checkSharedLink(Page page, String link) {
         page.navigate(link);
         assertThat(page.locator(".change-list > ol > li")).hasCount(6);
         page.locator("[data-filter=COSMETIC]").click();
         assertThat(page.locator(".change-list > ol > li")).hasCount(1);
         assertThat(page.locator(".side-after ins")).containsText("Found");
-        gallery.look(page, "compare", "zh-CN");
+        screens.check(page, "compare", "zh-CN");
 
         page.locator("#compare-after").selectOption("est:1");
         page.locator("#compare").click();
         assertThat(page.locator(".change-list")).containsText("两者没有区别");
     }
 
-    private static Locator sentence(Page page, String words) {
-        return page.locator(".change-sentence", new Page.LocatorOptions().setHasText(words));
+    private static Locator sentence(Page page, String text) {
+        return page.locator(".change-sentence", new Page.LocatorOptions().setHasText(text));
     }
 
-    private static Map<String, String> changed(ModelFiles base) {
+    private static Map<String, String> changedFiles(ModelFiles base) {
         Map<String, String> files = base.texts();
         String process = files.get("est.bpmn")
                 .replaceFirst("candidateGroups=\"bank\"", "candidateGroups=\"tax\"")

@@ -8,10 +8,10 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.util.Map;
 import java.util.Set;
-import org.chancery.console.workbench.Tab;
+import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Drafts;
-import org.chancery.engine.Edition;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.junit.jupiter.api.Test;
 
@@ -20,17 +20,17 @@ abstract class WorkbenchChecksTests extends WorkbenchIT.SharedApplication {
 
     @Test
     void eachFindingNamesItsElementAndLeadsToIt() {
-        Engine engine = office.part(Engine.class);
-        Drafts drafts = engine.workbench().drafts();
-        Actor analyst = FiledCase.actor(office, "analyst");
-        String id = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
-        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate(Tab.CHECKS.address(id));
+        Engine engine = console.bean(Engine.class);
+        DraftService drafts = engine.workbench().drafts();
+        Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
+        String id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(DraftTab.CHECKS.url(id));
         page.locator(".checks").waitFor();
         assertThat(page.locator(".checks")).hasAttribute("data-found", "none");
-        gallery.look(page, "checks-clean", "en");
+        screens.check(page, "checks-clean", "en");
 
-        Edition.Drafted first = new Edition.Drafted(id, 1);
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(id, 1);
         String broken = drafts.files(analyst, first)
                 .texts()
                 .get("est.bpmn")
@@ -44,12 +44,12 @@ abstract class WorkbenchChecksTests extends WorkbenchIT.SharedApplication {
         assertThat(page.locator("[data-code='unrunnable.feel'] a")).containsText("→");
         assertThat(page.locator("[data-code='advice.no-default']")).hasAttribute("data-kind", "WARNING");
         assertThat(page.locator(".checks h2")).hasCount(2);
-        gallery.look(page, "checks", "en");
+        screens.check(page, "checks", "en");
 
-        Page colleague = office.person("admin");
+        Page colleague = console.openAs("admin");
         colleague.navigate(page.url());
         assertThat(colleague.locator("[data-code='bpmn.boundary-host'] a")).hasText("逾期未补正");
-        gallery.look(colleague, "checks", "zh-CN");
+        screens.check(colleague, "checks", "zh-CN");
 
         misplaced.locator("a").click();
         page.waitForURL(url -> url.contains("workbench/edit") && url.contains("element=supplementExpired"));

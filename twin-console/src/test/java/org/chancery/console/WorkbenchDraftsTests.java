@@ -12,8 +12,8 @@ import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Drafts;
-import org.chancery.engine.Edition;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.junit.jupiter.api.Test;
@@ -22,56 +22,56 @@ import org.junit.jupiter.api.Test;
 abstract class WorkbenchDraftsTests extends WorkbenchIT.SharedApplication {
 
     @Test
-    void anAnalystMakesAServiceAndAColleagueTakesItOver() throws Exception {
-        Drafts drafts = office.part(Engine.class).workbench().drafts();
-        Actor analyst = FiledCase.actor(office, "analyst");
-        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+    void analystMakesAServiceAndAColleagueTakesItOver() throws Exception {
+        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
         page.locator("#new-name").fill("Market stall");
         page.locator("#new-key").fill("est");
         page.locator("#new-office").fill("amr");
         button(page, "Make service").click();
         assertThat(page.locator("[data-way=new] [role=alert]")).containsText("already exists");
         page.locator("#new-key").fill("stall");
-        Patiently.until(page, button(page, "Make service")::click, page.locator(".draft-head"));
+        BrowserRetry.until(page, button(page, "Make service")::click, page.locator(".draft-head"));
         String id = drafts.list(analyst).getFirst().id();
-        ModelFiles begun = drafts.files(analyst, new Edition.Drafted(id, 1));
+        ModelFiles initial = drafts.files(analyst, new ModelRevisionRef.DraftRevision(id, 1));
 
         page.locator("[data-tab=timeline]").click();
         page.getByText("Import files into this draft").click();
-        String theirs = begun.texts()
+        String theirs = initial.texts()
                 .get("stall.bpmn")
                 .replace("camunda.org/schema", "operaton.org/schema")
                 .replace("P2D", "P3D");
         choose(page, "stall.bpmn", theirs.getBytes(StandardCharsets.UTF_8));
         assertThat(page.locator(".file-choice > ul li")).containsText("were mapped");
-        Patiently.until(page, button(page, "Import")::click, page.locator("[data-revision='2']"));
+        BrowserRetry.until(page, button(page, "Import")::click, page.locator("[data-revision='2']"));
         page.locator("#revision-name").fill("Three days");
-        Patiently.until(page, button(page, "Give it this name")::click, page.getByText("Three days"));
-        Patiently.until(page, button(page, "Restore").last()::click, page.locator("[data-revision='3']"));
-        assertThat(drafts.files(analyst, new Edition.Drafted(id, 3))).isEqualTo(begun);
-        gallery.look(page, "timeline", "en");
+        BrowserRetry.until(page, button(page, "Give it this name")::click, page.getByText("Three days"));
+        BrowserRetry.until(page, button(page, "Restore").last()::click, page.locator("[data-revision='3']"));
+        assertThat(drafts.files(analyst, new ModelRevisionRef.DraftRevision(id, 3))).isEqualTo(initial);
+        screens.check(page, "timeline", "en");
         Download archive = page.waitForDownload(page.locator("[data-revision='2'] a[download]")::click);
         assertThat(archive.suggestedFilename()).isEqualTo("stall-draft-r2.zip");
 
-        Page colleague = office.person("admin");
+        Page colleague = console.openAs("admin");
         colleague.navigate(page.url());
-        Patiently.until(colleague, button(colleague, "接管编辑")::click, colleague.getByText("您正在编辑"));
+        BrowserRetry.until(colleague, button(colleague, "接管编辑")::click, colleague.getByText("您正在编辑"));
         assertThat(button(page, "Take over")).isVisible();
         assertThat(button(page, "Restore")).hasCount(0);
         String manual = page.locator(".documentation-links a").first().getAttribute("href");
-        assertThat(page.request().get(manual).text()).contains(begun.hash());
+        assertThat(page.request().get(manual).text()).contains(initial.hash());
         colleague.getByText("废弃本草稿").click();
-        Patiently.until(colleague, button(colleague, "确认废弃")::click, colleague.getByText("草稿已废弃"));
+        BrowserRetry.until(colleague, button(colleague, "确认废弃")::click, colleague.getByText("草稿已废弃"));
 
         page.navigate("workbench");
         choose(page, "again.zip", Files.readAllBytes(archive.path()));
         assertThat(page.locator(".file-choice > ul li").first()).isVisible();
-        gallery.look(page, "workbench", "en");
-        Patiently.until(page, button(page, "Import as a draft")::click, page.locator(".draft-head"));
-        assertThat(drafts.files(analyst, drafts.list(analyst).getFirst().last()))
-                .isEqualTo(drafts.files(analyst, new Edition.Drafted(id, 2)));
+        screens.check(page, "workbench", "en");
+        BrowserRetry.until(page, button(page, "Import as a draft")::click, page.locator(".draft-head"));
+        assertThat(drafts.files(analyst, drafts.list(analyst).getFirst().latestRevision()))
+                .isEqualTo(drafts.files(analyst, new ModelRevisionRef.DraftRevision(id, 2)));
 
-        assertThat(office.person("founder")
+        assertThat(console.openAs("founder")
                         .request()
                         .get("exports/model.zip?edition=" + id + "~1")
                         .status())

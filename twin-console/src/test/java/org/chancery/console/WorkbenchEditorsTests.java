@@ -9,11 +9,11 @@ import com.microsoft.playwright.options.ColorScheme;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.chancery.console.workbench.Tab;
+import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Checks;
-import org.chancery.engine.Drafts;
-import org.chancery.engine.Edition;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
 import org.junit.jupiter.api.Test;
@@ -29,59 +29,59 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
     private static final String ENGLISH = "est_en.properties";
     private static final String CHINESE = "est_zh_CN.properties";
 
-    private Drafts drafts;
+    private DraftService drafts;
     private Actor analyst;
     private String id;
 
     @Test
-    void whatIsChangedIsSavedAndNothingElse() {
-        Engine engine = office.part(Engine.class);
+    void onlyChangesAreSaved() {
+        Engine engine = console.bean(Engine.class);
         drafts = engine.workbench().drafts();
-        analyst = FiledCase.actor(office, "analyst");
-        id = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
-        ModelFiles begun = files();
-        Page page = office.person("analyst", "zh-CN", ColorScheme.LIGHT, 1280, 800);
+        analyst = RegistrationCaseFixture.actor(console, "analyst");
+        id = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
+        ModelFiles initial = files();
+        Page page = console.openAs("analyst", "zh-CN", ColorScheme.LIGHT, 1280, 800);
         List<String> requests = new ArrayList<>();
         page.onRequest(request -> requests.add(request.url()));
 
-        page.navigate(Tab.EDIT.address(id, "file", FORM));
-        Editing.awaitEditor(page, FORM);
-        Editing.open(page, ENGLISH);
-        Editing.open(page, TABLE);
-        assertThat(drafts.draft(analyst, id).last())
+        page.navigate(DraftTab.EDIT.url(id, "file", FORM));
+        DraftEditorPage.awaitEditor(page, FORM);
+        DraftEditorPage.open(page, ENGLISH);
+        DraftEditorPage.open(page, TABLE);
+        assertThat(drafts.get(analyst, id).latestRevision())
                 .as("looking changes nothing")
-                .isEqualTo(new Edition.Drafted(id, 1));
+                .isEqualTo(new ModelRevisionRef.DraftRevision(id, 1));
 
         moveThreshold(page);
-        addField(page, begun);
+        addField(page, initial);
         translate(page);
-        lookOn(office.person("admin", "en", ColorScheme.LIGHT, 1280, 800));
+        checkReadOnlyView(console.openAs("admin", "en", ColorScheme.LIGHT, 1280, 800));
 
-        assertThat(engine.workbench().checks().of(analyst, files()))
-                .isEqualTo(new Checks.Verdict(List.of(), List.of()));
+        assertThat(engine.workbench().checks().check(analyst, files()))
+                .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
         String origin = page.url().substring(0, page.url().indexOf("/workbench"));
         assertThat(requests).allMatch(url -> url.startsWith(origin) || url.startsWith("data:"));
     }
 
     private void moveThreshold(Page page) {
-        Editing.typeIntoCell(page, "general-low-risk", "< 50");
+        DraftEditorPage.typeIntoCell(page, "general-low-risk", "< 50");
         assertThat(page.locator("td.rule-index[data-row-id='general-medium']")).hasAttribute("data-mark", "ERROR");
         page.locator("td.rule-index[data-row-id='general-medium']").click();
         assertThat(page.locator(".file-said"))
                 .containsText("第 1 行和第 2 行同时匹配 taxpayerClass = \"general\", riskScore = 40");
-        gallery.look(page, "edit-decision", "zh-CN");
+        screens.check(page, "edit-decision", "zh-CN");
 
-        Editing.typeIntoCell(page, "general-medium-risk", "[50..70)");
-        Editing.open(page, FORM); // switching immediately must flush the pending edit first
+        DraftEditorPage.typeIntoCell(page, "general-medium-risk", "[50..70)");
+        DraftEditorPage.open(page, FORM); // switching immediately must flush the pending edit first
         assertThat(files().texts().get(TABLE)).contains("&lt; 50", "[50..70)", "camunda:historyTimeToLive=\"P3650D\"");
     }
 
-    private void addField(Page page, ModelFiles begun) {
-        Editing.addField(page, "c-address", "website", "企业网站", "Website");
-        gallery.look(page, "edit-form", "zh-CN");
+    private void addField(Page page, ModelFiles initial) {
+        DraftEditorPage.addField(page, "c-address", "website", "企业网站", "Website");
+        screens.check(page, "edit-form", "zh-CN");
         page.locator("[data-view='preview']").click();
         assertThat(page.locator(".form-preview").getByLabel("企业网站")).isEditable();
-        Editing.open(page, ENGLISH);
+        DraftEditorPage.open(page, ENGLISH);
 
         JsonNode form = JsonMapper.shared().readTree(files().texts().get(FORM));
         ArrayNode company = (ArrayNode) form.at("/components/0/components");
@@ -89,11 +89,11 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         assertThat(added.path("key").asString()).isEqualTo("website");
         assertThat(added.at("/properties/privacy").asString()).isEqualTo("public");
         assertThat(form.toString())
-                .isEqualTo(JsonMapper.shared().readTree(begun.texts().get(FORM)).toString());
+                .isEqualTo(JsonMapper.shared().readTree(initial.texts().get(FORM)).toString());
         assertThat(files().texts().get(ENGLISH).split("field.website=Website\n"))
                 .hasSize(2)
                 .satisfies(around -> assertThat(String.join("", around))
-                        .isEqualTo(begun.texts().get(ENGLISH)));
+                        .isEqualTo(initial.texts().get(ENGLISH)));
         assertThat(files().texts().get(CHINESE)).contains("\nfield.website=企业网站\n");
     }
 
@@ -104,18 +104,18 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
         page.locator("#texts-search").fill("");
         page.locator("#texts-missing").check();
         assertThat(page.locator(".texts-sheet tbody th")).hasText(new String[] {"help.website"});
-        gallery.look(page, "edit-texts", "zh-CN");
-        whileTheServerIsOutOfReach(page, () -> {
+        screens.check(page, "edit-texts", "zh-CN");
+        withServerUnreachable(page, () -> {
             page.locator("[data-key='help.website'] [lang='en']").fill("If it has one");
             page.keyboard().press("Control+s");
             assertThat(page.locator("#save-state .saving")).isVisible();
         });
-        Editing.open(page, TABLE);
+        DraftEditorPage.open(page, TABLE);
         assertThat(files().texts().get(ENGLISH)).contains("\nhelp.website=If it has one\n");
         assertThat(files().texts().get(CHINESE)).contains("\nhelp.website=没有可不填\n");
     }
 
-    private static void whileTheServerIsOutOfReach(Page page, Runnable act) {
+    private static void withServerUnreachable(Page page, Runnable action) {
         List<Route> held = new ArrayList<>();
         AtomicBoolean holding = new AtomicBoolean(true);
         page.route(url -> url.contains("v-r=uidl"), request -> {
@@ -125,17 +125,17 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
                 request.resume();
             }
         });
-        act.run();
+        action.run();
         page.waitForCondition(() -> !held.isEmpty());
         holding.set(false);
         held.forEach(Route::resume);
     }
 
-    private void lookOn(Page colleague) {
-        colleague.navigate(Tab.EDIT.address(id, "file", TABLE, "element", "risk-no-staff"));
+    private void checkReadOnlyView(Page colleague) {
+        colleague.navigate(DraftTab.EDIT.url(id, "file", TABLE, "element", "risk-no-staff"));
         assertThat(colleague.locator("tr[data-chosen]")).containsText("无用工计划");
         assertThat(colleague.locator(".decision-canvas [contenteditable]")).hasCount(0);
-        colleague.navigate(Tab.EDIT.address(id, "file", FORM, "element", "legalRepId"));
+        colleague.navigate(DraftTab.EDIT.url(id, "file", FORM, "element", "legalRepId"));
         assertThat(colleague.locator("#field-subject")).hasValue("legalRep");
         assertThat(colleague.locator("#field-check option:checked")).hasText("Identity number");
         assertThat(colleague.locator("#field-subject")).isDisabled();
@@ -143,6 +143,6 @@ abstract class WorkbenchEditorsTests extends WorkbenchIT.SharedApplication {
     }
 
     private ModelFiles files() {
-        return drafts.files(analyst, drafts.draft(analyst, id).last());
+        return drafts.files(analyst, drafts.get(analyst, id).latestRevision());
     }
 }

@@ -24,26 +24,26 @@ class WorkbenchIT {
     static Path data;
 
     @AutoClose
-    private static Office office;
+    private static ConsoleFixture console;
 
     @BeforeAll
     static void startApplication() {
-        office = new Office(data);
-        Office.awaitRecording(office.part(Engine.class));
+        console = new ConsoleFixture(data);
+        ConsoleFixture.awaitWritable(console.bean(Engine.class));
     }
 
     /** Gives a group of tests the shared application, and checks each test's pages afterwards. */
     abstract static class SharedApplication {
 
-        final Office office = WorkbenchIT.office;
-        final Gallery gallery = new Gallery(Path.of("target", "screens"));
+        final ConsoleFixture console = WorkbenchIT.console;
+        final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
 
         @AfterEach
         void closePagesAndExpectNoErrors() {
-            office.leave();
-            List<String> browserErrors = List.copyOf(office.complaints);
-            office.complaints.clear();
-            assertThat(gallery.findings()).isEmpty();
+            console.closePages();
+            List<String> browserErrors = List.copyOf(console.browserErrors);
+            console.browserErrors.clear();
+            assertThat(screens.findings()).isEmpty();
             assertThat(browserErrors).isEmpty();
         }
     }

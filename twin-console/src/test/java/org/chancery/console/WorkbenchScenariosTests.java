@@ -11,46 +11,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.chancery.console.workbench.Tab;
+import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Drafts;
-import org.chancery.engine.Edition;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Scenarios;
-import org.chancery.engine.Scenarios.Part;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.ScenarioService.Part;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An analyst runs, writes and records scenarios for a business registration draft. */
 abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
 
-    private final Actor analyst = FiledCase.actor(office, "analyst");
-    private final Drafts drafts = office.part(Engine.class).workbench().drafts();
+    private final Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
+    private final DraftService drafts = console.bean(Engine.class).workbench().drafts();
 
     private String draft;
 
     /** Keeps only two bundled scenarios; the full set is tested without a browser. */
     @BeforeEach
-    void begin() {
-        draft = drafts.begin(analyst, new Edition.Deployed("est", 1), "P01");
-        Set<String> others = new HashSet<>(files().ending(ModelFiles.SCENARIO).keySet());
+    void createDraft() {
+        draft = drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01");
+        Set<String> others = new HashSet<>(files().filterBySuffix(ModelFiles.SCENARIO).keySet());
         others.removeAll(Set.of("usual.scenario", "bank-rejects.scenario", "barred.scenario"));
-        drafts.save(analyst, drafts.draft(analyst, draft).last(), Map.of(), others);
+        drafts.save(analyst, drafts.get(analyst, draft).latestRevision(), Map.of(), others);
     }
 
     private ModelFiles files() {
-        return drafts.files(analyst, drafts.draft(analyst, draft).last());
+        return drafts.files(analyst, drafts.get(analyst, draft).latestRevision());
     }
 
     @Test
     void scenariosAreWrittenAndRunAndWhatTheyReachIsShown() {
-        Page page = office.person("analyst");
-        page.navigate(Tab.SCENARIOS.address(draft));
+        Page page = console.openAs("analyst");
+        page.navigate(DraftTab.SCENARIOS.url(draft));
         page.locator("#run-all").click();
         assertThat(page.locator(".scenario-summary")).containsText("2 个场景中 2 个通过");
-        Scenarios.Report report =
-                office.part(Engine.class).workbench().scenarios().run(analyst, files());
+        ScenarioService.Report report =
+                console.bean(Engine.class).workbench().scenarios().run(analyst, files());
         assertShown(page, report.reached());
 
         page.locator("#scenario-name").fill("次日");
@@ -65,7 +65,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         page.waitForFunction(
                 "document.activeElement.id === 'scenario-text' && document.activeElement.selectionStart === 29");
         page.locator(".scenario-help summary").click();
-        gallery.look(page, "scenarios", "zh-CN");
+        screens.check(page, "scenarios", "zh-CN");
 
         page.locator("#coverage-of").selectOption("barred.scenario");
         assertShown(page, report.results().getLast().reached());
@@ -74,11 +74,11 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         assertThat(files().texts()).doesNotContainKey("次日.scenario");
     }
 
-    private static void assertShown(Page page, Scenarios.Coverage reached) {
+    private static void assertShown(Page page, ScenarioService.Coverage reached) {
         Locator drawn = page.locator("#coverage .is-passed[data-element-id]");
-        assertThat(drawn).hasCount(reached.in("est.bpmn").ids().size());
+        assertThat(drawn).hasCount(reached.forFile("est.bpmn").ids().size());
         assertThat(ids(drawn, "data-element-id"))
-                .isEqualTo(reached.in("est.bpmn").ids());
+                .isEqualTo(reached.forFile("est.bpmn").ids());
         assertThat(ids(page.locator("#coverage tr[data-tone=good]"), "data-rule"))
                 .isNotEmpty()
                 .isEqualTo(reached.parts().stream()
@@ -94,9 +94,9 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
     }
 
     @Test
-    void aScenarioIsRecordedWithTheRealForms() {
-        Page page = office.person("analyst", "en", ColorScheme.LIGHT, 1280, 800);
-        page.navigate(Tab.SCENARIOS.address(draft));
+    void scenarioIsRecordedWithTheRealForms() {
+        Page page = console.openAs("analyst", "en", ColorScheme.LIGHT, 1280, 800);
+        page.navigate(DraftTab.SCENARIOS.url(draft));
         page.locator("#record").click();
         Locator text = page.locator("#record-text");
         page.locator("#record-until").fill("2026-11-23T09:00");
@@ -123,7 +123,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         page.locator("[data-step=seal]").click();
         assertThat(page.locator("[data-step=seal]")).hasAttribute("aria-pressed", "true");
         assertThat(page.locator("#recorder .is-token")).not().hasCount(0);
-        gallery.look(page, "scenario-recorder", "en");
+        screens.check(page, "scenario-recorder", "en");
 
         page.locator("#record-name").fill("registered");
         page.locator("#record-save").click();
@@ -131,7 +131,7 @@ abstract class WorkbenchScenariosTests extends WorkbenchIT.SharedApplication {
         assertThat(files().texts().get("registered.scenario"))
                 .contains("amr does register\n    registrarDecision = grant\n")
                 .contains("est-invoice-quota decided by row small-low", "open: bank hpf hrss nhsa seal tax");
-        assertThat(office.part(Engine.class).cases().list(FiledCase.actor(office, "auditor"), "", 0, 1))
+        assertThat(console.bean(Engine.class).cases().list(RegistrationCaseFixture.actor(console, "auditor"), "", 0, 1))
                 .isEmpty();
     }
 }

@@ -20,24 +20,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
-import org.chancery.console.clock.SetClock;
+import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.ControlRoom;
+import org.chancery.engine.CityServices;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.Erasures;
-import org.chancery.engine.Households;
-import org.chancery.ledger.Anchor;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.HouseholdService;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Leaf;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.verify.VerifyCommand;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.TestSeed;
-import org.chancery.twin.state.Replica;
+import org.chancery.twin.projection.TwinJournalReplica;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -53,57 +53,57 @@ class AnchoredReadingsIT {
 
     private static final int DEVICES = 10_000;
     private static final long SEED = TestSeed.get();
-    private static final Instant BEGIN = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-    private static final SetClock CLOCK = new SetClock(BEGIN);
-    private static final Entity HOME = Entity.of(Terms.METER, "home").having(Terms.PERSONAL, true);
-    private static final List<Reading> READINGS = new ArrayList<>();
+    private static final Instant START = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    private static final ManuallySetClock CLOCK = new ManuallySetClock(START);
+    private static final CityEntity HOME = CityEntity.of(CityVocabulary.METER, "home").withProperty(CityVocabulary.PERSONAL, true);
+    private static final List<SensorReading> READINGS = new ArrayList<>();
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
-    private static Quorum quorum;
+    private static LedgerNode quorum;
     private static Engine engine;
-    private static Replica leader;
-    private static Replica second;
+    private static TwinJournalReplica leader;
+    private static TwinJournalReplica second;
     private static long before;
 
     @BeforeAll
-    static void aMinute() {
-        quorum = Quorum.start(QuorumConfig.singleMachine("chancery.test/main", folder.resolve("data")));
+    static void recordOneMinute() {
+        quorum = LedgerNode.start(LedgerNodeConfig.singleMachine("chancery.test/main", directory.resolve("data")));
         engine = EngineNode.start(
                 new EngineConfig("engine-1", new EngineConfig.Database.Memory(), CLOCK, List.of(), Map.of(), false),
                 quorum.ledger(),
-                quorum.personKeys());
-        leader = Replica.start(
-                new TwinConfig(folder.resolve("leader"), CLOCK),
-                engine.ledger().sides(),
-                engine.controlRoom().households(),
-                () -> engine.ledgers().add(ControlRoom.TWIN, Journal.LEDGER));
-        Reading first = reading(DEVICES, BEGIN, 1);
-        append(List.of(new Event.Described(HOME), first));
-        second = Replica.start(
-                new TwinConfig(folder.resolve("second"), CLOCK),
-                quorum.ledger("voter-2").sides(),
-                engine.controlRoom().households(),
+                quorum.subjectKeys());
+        leader = TwinJournalReplica.start(
+                new TwinConfig(directory.resolve("leader"), CLOCK),
+                engine.ledger().sideLedgers(),
+                engine.city().households(),
+                () -> engine.ledgers().add(CityServices.TWIN, TwinJournal.LEDGER));
+        SensorReading first = reading(DEVICES, START, 1);
+        append(List.of(new TwinEvent.EntityUpserted(HOME), first));
+        second = TwinJournalReplica.start(
+                new TwinConfig(directory.resolve("second"), CLOCK),
+                quorum.ledger("voter-2").sideLedgers(),
+                engine.city().households(),
                 () -> {});
-        CLOCK.set(BEGIN.plusSeconds(60));
-        Until.holds("the minute before is anchored", () -> proof(leader, first).isPresent());
+        CLOCK.set(START.plusSeconds(60));
+        TwinAwait.until("the minute before is anchored", () -> proof(leader, first).isPresent());
         before = quorum.ledger().head().size();
 
         Random random = new Random(SEED);
         for (int part = 0; part < 20; part++) {
-            CLOCK.set(BEGIN.plusSeconds(60 + 3 * part));
+            CLOCK.set(START.plusSeconds(60 + 3 * part));
             int from = READINGS.size();
             while (READINGS.size() < from + DEVICES / 20) {
                 READINGS.add(reading(READINGS.size(), CLOCK.instant(), random.nextInt(100_000) / 100.0));
             }
-            List<Reading> batch = new ArrayList<>(READINGS.subList(from, READINGS.size()));
-            batch.add(new Reading(HOME.id(), Terms.ENERGY, CLOCK.instant(), 1834.5 + part, part + 1, Quality.TRUSTED));
+            List<SensorReading> batch = new ArrayList<>(READINGS.subList(from, READINGS.size()));
+            batch.add(new SensorReading(HOME.id(), CityVocabulary.ENERGY, CLOCK.instant(), 1834.5 + part, part + 1, ReadingQuality.TRUSTED));
             append(batch);
         }
         assertThat(proof(leader, READINGS.getFirst())).as("within the minute").isEmpty();
-        CLOCK.set(BEGIN.plusSeconds(120));
-        Until.holds("it is anchored", () -> proof(leader, READINGS.getLast()).isPresent());
+        CLOCK.set(START.plusSeconds(120));
+        TwinAwait.until("it is anchored", () -> proof(leader, READINGS.getLast()).isPresent());
     }
 
     @AfterAll
@@ -114,13 +114,13 @@ class AnchoredReadingsIT {
         quorum.close();
     }
 
-    private static Reading reading(int device, Instant at, double value) {
-        return new Reading(Terms.id(Terms.METER, "m" + device), Terms.ENERGY, at, value, 7, Quality.TRUSTED);
+    private static SensorReading reading(int device, Instant at, double value) {
+        return new SensorReading(CityVocabulary.id(CityVocabulary.METER, "m" + device), CityVocabulary.ENERGY, at, value, 7, ReadingQuality.TRUSTED);
     }
 
     /** Retries, since leadership may move, especially in a new group. */
-    private static void append(List<? extends Event> events) {
-        Until.holds("a leader takes them", () -> {
+    private static void append(List<? extends TwinEvent> events) {
+        TwinAwait.until("a leader takes them", () -> {
             try {
                 leader.append(events);
                 return true;
@@ -130,164 +130,164 @@ class AnchoredReadingsIT {
         });
     }
 
-    private static Optional<Mirror.Proof> proof(Replica node, Reading reading) {
-        return node.mirror().proof(reading.device(), reading.attribute(), reading.at());
+    private static Optional<TwinReadModel.Proof> proof(TwinJournalReplica node, SensorReading reading) {
+        return node.readModel().proof(reading.device(), reading.attribute(), reading.at());
     }
 
     private static List<Leaf> records(long from) {
         return quorum.ledger().leaves(from, quorum.ledger().head().size());
     }
 
-    private static String verified(String text, int exitCode) throws IOException {
-        Path file = Files.writeString(folder.resolve("reading.receipt"), text);
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-        int ended =
+    private static String runVerify(String text, int exitCode) throws IOException {
+        Path file = Files.writeString(directory.resolve("reading.receipt"), text);
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+        int actualCode =
                 VerifyCommand.run(Locale.ENGLISH, out, out, List.of(file.toString(), "--key", quorum.verifierKey()));
-        assertThat(ended).as(said.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
-        return said.toString(StandardCharsets.UTF_8);
+        assertThat(actualCode).as(output.toString(StandardCharsets.UTF_8)).isEqualTo(exitCode);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     /** The last three steps start another twin on the same ledger or stop voters, so nothing can follow them. */
     @Test
     void readingsAreAnchoredProvedAndErased() throws Exception {
-        theTwinHasAddedItsLedgerAsWhatItIsAndMayAddNoOther();
-        oneRecordOfTheMainLedgerAnchorsThemAllAndAHundredAreProved();
-        aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre();
-        aChangedValueFails();
-        aSecondNodeShowsAndProvesTheSame();
-        aTwinWhosePortIsTakenSaysSoAndLeavesNothingOpen();
-        peopleAreShownNoShelfButThatOfEvidence();
-        withoutAQuorumNothingShows();
+        checkTwinAddsOnlyItsOwnLedger();
+        checkOneAnchorProvesSampledReadings();
+        checkHouseholdErasureKeepsOtherProofs();
+        checkAlteredValueIsRejected();
+        checkSecondNodeAgrees();
+        checkPortConflictReleasesResources();
+        checkUsersCanReadOnlyEvidence();
+        checkNothingIsVisibleWithoutQuorum();
     }
 
-    private void theTwinHasAddedItsLedgerAsWhatItIsAndMayAddNoOther() {
+    private void checkTwinAddsOnlyItsOwnLedger() {
         assertThat(records(0))
                 .map(leaf -> new String(leaf.publicPart(), StandardCharsets.UTF_8))
                 .filteredOn(record -> record.contains("\"type\":\"ledger-added\""))
                 .singleElement()
                 .asString()
                 .contains("\"name\":\"readings\"", "\"org\":\"city\"", "\"role\":\"CITY_OPERATOR\"");
-        assertThatThrownBy(() -> engine.ledgers().add(ControlRoom.TWIN, "other"))
+        assertThatThrownBy(() -> engine.ledgers().add(CityServices.TWIN, "other"))
                 .isInstanceOf(EngineException.NotPermitted.class);
     }
 
-    private void oneRecordOfTheMainLedgerAnchorsThemAllAndAHundredAreProved() throws IOException {
+    private void checkOneAnchorProvesSampledReadings() throws IOException {
         List<Leaf> anchors = records(before).stream()
-                .filter(leaf -> !Anchor.in(leaf.publicPart()).isEmpty())
+                .filter(leaf -> !SideLedgerAnchor.findAll(leaf.publicPart()).isEmpty())
                 .toList();
         assertThat(anchors).hasSize(1);
-        for (int place : new Random(SEED).ints(0, DEVICES).distinct().limit(100).toArray()) {
-            Reading reading = READINGS.get(place);
-            Mirror.Proof proof = proof(leader, reading).orElseThrow();
+        for (int index : new Random(SEED).ints(0, DEVICES).distinct().limit(100).toArray()) {
+            SensorReading reading = READINGS.get(index);
+            TwinReadModel.Proof proof = proof(leader, reading).orElseThrow();
             assertThat(proof.anchor()).isEqualTo(anchors.getFirst().index());
-            assertThat(verified(proof.text(), 0))
+            assertThat(runVerify(proof.text(), 0))
                     .startsWith("VALID")
                     .contains("The device " + reading.device() + " reported energy = " + reading.value() + " for ");
             assertThat(proof.text()).containsOnlyOnce("urn:ngsi-ld:");
         }
     }
 
-    private void aHouseholdsReadingIsProved_untilTwoOfficersEraseIt_andThenAllOthersOfItsEntryStillAre()
+    private void checkHouseholdErasureKeepsOtherProofs()
             throws IOException {
         Instant at = READINGS.getFirst().at();
         String own =
-                leader.mirror().proof(HOME.id(), Terms.ENERGY, at).orElseThrow().text();
-        assertThat(verified(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
+                leader.readModel().proof(HOME.id(), CityVocabulary.ENERGY, at).orElseThrow().text();
+        assertThat(runVerify(own, 0)).contains(HOME.id() + " reported energy = 1834.5 for ");
 
-        Households households = engine.controlRoom().households();
-        engine.controlRoom().devices().issue(holding(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
+        HouseholdService households = engine.city().households();
+        engine.city().devices().issueKeys(actorWithRole(Role.ADMINISTRATOR, "admin"), List.of(HOME.id()), "");
         String erasure =
-                households.request(holding(Role.DATA_OFFICER, "one"), HOME.id(), 1, Erasures.Ground.PERSON_REQUEST);
-        households.confirm(holding(Role.DATA_OFFICER, "other"), erasure);
+                households.requestErasure(actorWithRole(Role.DATA_OFFICER, "one"), HOME.id(), 1, ErasureService.LegalBasis.PERSON_REQUEST);
+        households.confirmErasure(actorWithRole(Role.DATA_OFFICER, "other"), erasure);
 
-        try (Replica anew = Replica.start(
-                new TwinConfig(folder.resolve("anew"), CLOCK),
-                quorum.ledger("voter-3").sides(),
+        try (TwinJournalReplica rebuilt = TwinJournalReplica.start(
+                new TwinConfig(directory.resolve("anew"), CLOCK),
+                quorum.ledger("voter-3").sideLedgers(),
                 households,
                 () -> {})) {
-            Until.holds(
+            TwinAwait.until(
                     "it has read all",
-                    () -> !anew.mirror()
+                    () -> !rebuilt.readModel()
                             .now()
                             .reported(READINGS.getLast().device())
                             .isEmpty());
-            for (Replica node : List.of(leader, anew)) {
-                assertThat(node.mirror().readings(HOME.id(), Terms.ENERGY, Instant.MIN, Instant.MAX, 99))
+            for (TwinJournalReplica node : List.of(leader, rebuilt)) {
+                assertThat(node.readModel().readings(HOME.id(), CityVocabulary.ENERGY, Instant.MIN, Instant.MAX, 99))
                         .hasSize(20)
                         .allMatch(reading -> reading.number().isEmpty());
-                assertThatThrownBy(() -> node.mirror().proof(HOME.id(), Terms.ENERGY, at))
+                assertThatThrownBy(() -> node.readModel().proof(HOME.id(), CityVocabulary.ENERGY, at))
                         .isInstanceOf(EngineException.NotFound.class);
-                Until.holds(
+                TwinAwait.until(
                         "it has the anchor",
                         () -> proof(node, READINGS.getFirst()).isPresent());
-                verified(proof(node, READINGS.getFirst()).orElseThrow().text(), 0);
+                runVerify(proof(node, READINGS.getFirst()).orElseThrow().text(), 0);
             }
         }
-        verified(own, 0);
+        runVerify(own, 0);
     }
 
-    private static Actor holding(Role role, String person) {
+    private static Actor actorWithRole(Role role, String person) {
         return new Actor(person, "office", Set.of(role), Set.of());
     }
 
-    private void aChangedValueFails() throws IOException {
+    private void checkAlteredValueIsRejected() throws IOException {
         String genuine = proof(leader, READINGS.get(4711)).orElseThrow().text();
-        assertThat(verified(genuine.replace("\"value\":\"", "\"value\":\"1"), 1))
+        assertThat(runVerify(genuine.replace("\"value\":\"", "\"value\":\"1"), 1))
                 .contains("the reading is not among those")
                 .doesNotContain("reported");
     }
 
-    private void aSecondNodeShowsAndProvesTheSame() throws IOException {
-        Reading last = READINGS.getLast();
-        Until.holds(
+    private void checkSecondNodeAgrees() throws IOException {
+        SensorReading last = READINGS.getLast();
+        TwinAwait.until(
                 "it has read all",
-                () -> !second.mirror().now().reported(last.device()).isEmpty());
+                () -> !second.readModel().now().reported(last.device()).isEmpty());
         assertThat(second.isWritable()).isFalse();
-        for (Replica node : List.of(leader, second)) {
-            State now = node.mirror().now();
-            State then = node.mirror().at(BEGIN.plusSeconds(89));
-            assertThat(READINGS).allMatch(one -> now.reported(one.device()).equals(Map.of(Terms.ENERGY, one)));
+        for (TwinJournalReplica node : List.of(leader, second)) {
+            CityState now = node.readModel().now();
+            CityState then = node.readModel().at(START.plusSeconds(89));
+            assertThat(READINGS).allMatch(one -> now.reported(one.device()).equals(Map.of(CityVocabulary.ENERGY, one)));
             assertThat(READINGS.stream()
                             .filter(one -> then.reported(one.device()).containsValue(one)))
                     .isEqualTo(READINGS.subList(0, DEVICES / 2));
         }
-        Until.holds("it has read the anchor", () -> proof(second, last).isPresent());
-        verified(proof(second, last).orElseThrow().text(), 0);
+        TwinAwait.until("it has read the anchor", () -> proof(second, last).isPresent());
+        runVerify(proof(second, last).orElseThrow().text(), 0);
     }
 
-    private void withoutAQuorumNothingShows() {
+    private void checkNothingIsVisibleWithoutQuorum() {
         quorum.stop("voter-2");
         quorum.stop("voter-3");
-        Reading unheard = reading(DEVICES + 1, CLOCK.instant(), 1);
-        assertThatThrownBy(() -> leader.append(List.of(unheard))).isInstanceOf(EngineException.NoQuorum.class);
+        SensorReading uncommitted = reading(DEVICES + 1, CLOCK.instant(), 1);
+        assertThatThrownBy(() -> leader.append(List.of(uncommitted))).isInstanceOf(EngineException.NoQuorum.class);
         assertThat(leader.isWritable()).isFalse();
-        assertThat(leader.mirror().now().reported(unheard.device())).isEmpty();
-        assertThat(leader.mirror().now().reported(READINGS.getLast().device())).hasSize(1);
+        assertThat(leader.readModel().now().reported(uncommitted.device())).isEmpty();
+        assertThat(leader.readModel().now().reported(READINGS.getLast().device())).hasSize(1);
     }
 
-    private void aTwinWhosePortIsTakenSaysSoAndLeavesNothingOpen() throws IOException {
-        Path own = folder.resolve("refused");
+    private void checkPortConflictReleasesResources() throws IOException {
+        Path own = directory.resolve("refused");
         try (ServerSocket taken = new ServerSocket(0, 0, InetAddress.getByName("127.0.0.1"))) {
-            IntakeConfig there = new IntakeConfig(
-                    new IntakeConfig.Embedded("127.0.0.1", taken.getLocalPort(), Optional.empty()),
-                    IntakeConfig.USUAL.skew(),
-                    IntakeConfig.USUAL.room());
+            IngestConfig there = new IngestConfig(
+                    new IngestConfig.Embedded("127.0.0.1", taken.getLocalPort(), Optional.empty()),
+                    IngestConfig.DEFAULT.skew(),
+                    IngestConfig.DEFAULT.capacity());
 
-            assertThatThrownBy(() -> TwinNode.start(new TwinConfig(own, CLOCK).reachedBy(there), engine))
-                    .isInstanceOf(IntakeConfig.Unusable.class)
+            assertThatThrownBy(() -> TwinNode.start(new TwinConfig(own, CLOCK).withIngest(there), engine))
+                    .isInstanceOf(IngestConfig.InvalidSettingsException.class)
                     .hasMessageContaining(":" + taken.getLocalPort());
         }
         assertThat(own.resolve("history.sqlite")).exists();
         assertThat(own.resolve("history.sqlite-wal")).as("of one that is open").doesNotExist();
     }
 
-    private void peopleAreShownNoShelfButThatOfEvidence() {
-        try (TwinNode twin = TwinNode.start(new TwinConfig(folder.resolve("refused"), CLOCK), engine)) {
-            Mirror shown = twin.mirror(ControlRoom.TWIN);
-            assertThat(shown.kept(Evidence.SHELF, "unknown")).isEmpty();
-            assertThatThrownBy(() -> shown.kept("ngsi-subscriptions")).hasMessageContaining("is internal");
-            assertThatThrownBy(() -> shown.kept("sequences", "any")).hasMessageContaining("is internal");
+    private void checkUsersCanReadOnlyEvidence() {
+        try (TwinNode twin = TwinNode.start(new TwinConfig(directory.resolve("refused"), CLOCK), engine)) {
+            TwinReadModel shown = twin.readModel(CityServices.TWIN);
+            assertThat(shown.document(AlertEvidence.COLLECTION, "unknown")).isEmpty();
+            assertThatThrownBy(() -> shown.documents("ngsi-subscriptions")).hasMessageContaining("is internal");
+            assertThatThrownBy(() -> shown.document("sequences", "any")).hasMessageContaining("is internal");
         }
     }
 }

@@ -2,8 +2,8 @@ package org.chancery.twin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.twin.WatchedTown.AUDITOR;
-import static org.chancery.twin.WatchedTown.BEGIN;
+import static org.chancery.twin.ClosedLoopCityFixture.AUDITOR;
+import static org.chancery.twin.ClosedLoopCityFixture.START;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -18,23 +18,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.chancery.console.clock.SetClock;
+import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Alerts;
-import org.chancery.engine.Alerts.Alert;
-import org.chancery.engine.Cases;
-import org.chancery.engine.Devices;
-import org.chancery.engine.Dispatch.CityCase;
+import org.chancery.engine.AlertService;
+import org.chancery.engine.AlertService.Alert;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.DeviceService;
+import org.chancery.engine.CityCaseService.CityCase;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Tasks;
-import org.chancery.engine.trial.Insistence;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.fixtures.RetryingClient;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.CityCluster.Node;
-import org.chancery.twin.Order.Stage;
-import org.chancery.twin.Uplink.Report;
-import org.chancery.twin.ingest.Cabinet;
+import org.chancery.twin.CityClusterFixture.Node;
+import org.chancery.twin.DeviceCommand.Stage;
+import org.chancery.twin.DeviceUplink.Report;
+import org.chancery.twin.ingest.FakeRoadsideGateway;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,43 +48,43 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.POSTGRES)
 class CityFailoverIT {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Insistence PATIENT = new Insistence(PATIENCE);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final RetryingClient RETRY = new RetryingClient(TIMEOUT);
     private static final Actor ADMIN = new Actor("p-admin", "it", Set.of(Actor.Role.ADMINISTRATOR), Set.of());
     private static final Actor OPERATOR = new Actor("p-song", "city", Set.of(Actor.Role.CLERK), Set.of("city"));
 
-    private final List<Entity> town = SyntheticCity.entities(1, 0);
-    private final List<String> detectors = onCorridor(Terms.DETECTOR);
-    private final List<String> signals = onCorridor(Terms.SIGNAL);
-    private final SetClock clock = new SetClock(BEGIN);
-    private final CityCluster cluster = new CityCluster();
+    private final List<CityEntity> entities = SyntheticCity.entities(1, 0);
+    private final List<String> detectors = onCorridor(CityVocabulary.DETECTOR);
+    private final List<String> signals = onCorridor(CityVocabulary.SIGNAL);
+    private final ManuallySetClock clock = new ManuallySetClock(START);
+    private final CityClusterFixture cluster = new CityClusterFixture();
 
     /** A signal's id is added each time it executes a command. */
     private final List<String> switched = new ArrayList<>();
 
     private final List<Report> reported = new ArrayList<>();
-    private Cabinet cabinet;
-    private Instant lastRound = BEGIN;
+    private FakeRoadsideGateway gateway;
+    private Instant lastReport = START;
 
     @AfterEach
     void stop() {
-        Optional.ofNullable(cabinet).ifPresent(Cabinet::close);
+        Optional.ofNullable(gateway).ifPresent(FakeRoadsideGateway::close);
         cluster.close();
     }
 
     @Test
-    void theNextLeaderHasTheSameTwinAndBringsTheSameCaseAndOrdersToTheirEnd(@TempDir Path folder) {
-        cluster.start(folder, clock);
-        aStandbyTakesAWriteToTheLeader();
-        equip();
+    void nextLeaderHasTheSameTwinAndBringsTheSameCaseAndOrdersToTheirEnd(@TempDir Path directory) {
+        cluster.start(directory, clock);
+        checkStandbyForwardsWrite();
+        setUpDevices();
         String done = signals.get(0);
         String unread = signals.get(1);
-        cabinet.cutOff(Set.copyOf(signals.subList(2, signals.size())));
+        gateway.dropCommandsTo(Set.copyOf(signals.subList(2, signals.size())));
 
         for (int halfMinute = 0; halfMinute < 12; halfMinute++) {
-            pass(Duration.ofSeconds(30));
-            round();
-            await("it is acknowledged", cabinet::tend);
+            advanceClock(Duration.ofSeconds(30));
+            reportCongestion();
+            await("it is acknowledged", gateway::poll);
         }
         await("an operator is asked", () -> tokens().contains("choose"));
         Alert alert = alerts(anyEngine()).getFirst();
@@ -93,115 +93,115 @@ class CityFailoverIT {
         await("two have applied it", () -> stage(done) == Stage.APPLIED && stage(unread) == Stage.APPLIED);
         await("one is confirmed, and the others are open", () -> {
             readBack(List.of(done));
-            return stage(done) == Stage.CONFIRMED && signals.stream().allMatch(this::isOrdered);
+            return stage(done) == Stage.CONFIRMED && signals.stream().allMatch(this::hasCommand);
         });
-        await("it is acknowledged", cabinet::tend);
-        pass(Duration.ofSeconds(1));
-        round();
-        Until.isDone("the twin has what the cabinet will send again", cabinet::missAcknowledgement);
+        await("it is acknowledged", gateway::poll);
+        advanceClock(Duration.ofSeconds(1));
+        reportCongestion();
+        TwinAwait.untilSlow("the twin has what the cabinet will send again", gateway::publishIgnoringAck);
 
         Node old = cluster.leader();
-        Map<String, Object> before = picture(old.mirror().now());
-        Optional<Evidence> evidence = Evidence.of(old.mirror(), alert.evidence());
+        Map<String, Object> before = snapshot(old.readModel().now());
+        Optional<AlertEvidence> evidence = AlertEvidence.find(old.readModel(), alert.evidence());
         assertThat(cases(old.engine())).flatExtracting(CityCase::tokens).containsExactly("order");
         cluster.kill(old);
 
         Node next = cluster.leader();
-        assertThat(picture(next.mirror().now())).isEqualTo(before);
-        assertThat(Evidence.of(next.mirror(), alert.evidence())).isPresent().isEqualTo(evidence);
+        assertThat(snapshot(next.readModel().now())).isEqualTo(before);
+        assertThat(AlertEvidence.find(next.readModel(), alert.evidence())).isPresent().isEqualTo(evidence);
 
-        pass(Duration.ofSeconds(30)); // expires the failed node's lock on the step
-        cabinet.cutOff(Set.of());
+        advanceClock(Duration.ofSeconds(30)); // expires the failed node's lock on the step
+        gateway.dropCommandsTo(Set.of());
         await("the plan is in force", () -> {
             readBack(signals);
             return tokens().contains("settle");
         });
-        await("it is acknowledged", cabinet::tend);
+        await("it is acknowledged", gateway::poll);
         assertThat(switched).containsExactlyInAnyOrderElementsOf(signals);
-        Map<String, Object> after = picture(cluster.leader().mirror().now());
+        Map<String, Object> after = snapshot(cluster.leader().readModel().now());
         for (Node node : cluster.nodes) {
-            Until.isDone(
+            TwinAwait.untilSlow(
                     "its twin is the leader's",
-                    () -> after.equals(picture(node.mirror().now())));
-            nothingIsLost(node.mirror());
-            eachOrderWasGivenOnceAndConfirmed(node.mirror().orders(number));
-            oneAlertAndOneLawfulCase(node.engine(), alert.id(), number);
+                    () -> after.equals(snapshot(node.readModel().now())));
+            assertNoReadingsLost(node.readModel());
+            assertEachCommandConfirmedOnce(node.readModel().commands(number));
+            assertOneAlertAndConformantCase(node.engine(), alert.id(), number);
         }
     }
 
-    private void aStandbyTakesAWriteToTheLeader() {
+    private void checkStandbyForwardsWrite() {
         Node leader = cluster.leader();
         Node standby = cluster.nodes.get((cluster.nodes.indexOf(leader) + 1) % cluster.nodes.size());
-        Ngsi.Request write = new Ngsi.Request(
+        NgsiService.Request write = new NgsiService.Request(
                 "POST",
                 "https://city.test",
                 "/entityOperations/upsert",
                 Map.of("content-type", "application/json"),
                 "[{\"id\":\"urn:x:hall\",\"type\":\"Hall\"}]".getBytes(StandardCharsets.UTF_8));
-        Until.isDone(
+        TwinAwait.untilSlow(
                 "it is written",
-                () -> standby.twin().ngsi().answer(ADMIN, write).status() < 300);
+                () -> standby.twin().ngsi().handle(ADMIN, write).status() < 300);
         assertThat(cluster.leader()
                         .twin()
                         .ngsi()
                         .authorship(AUDITOR, "urn:x:hall")
                         .last())
-                .map(Ngsi.Write::by)
+                .map(NgsiService.Write::by)
                 .contains(ADMIN.personId());
     }
 
-    private void nothingIsLost(Mirror mirror) {
+    private void assertNoReadingsLost(TwinReadModel readModel) {
         Instant end = clock.instant().plusSeconds(1);
         for (String device : Stream.concat(detectors.stream(), signals.stream()).toList()) {
-            String attribute = signals.contains(device) ? Terms.PROGRAMME : Terms.OCCUPANCY;
-            assertThat(mirror.readings(device, attribute, BEGIN, end, Integer.MAX_VALUE))
-                    .extracting(Reading::at, Reading::value)
+            String attribute = signals.contains(device) ? CityVocabulary.PROGRAMME : CityVocabulary.OCCUPANCY;
+            assertThat(readModel.readings(device, attribute, START, end, Integer.MAX_VALUE))
+                    .extracting(SensorReading::at, SensorReading::value)
                     .containsExactlyElementsOf(reported.stream()
                             .filter(report -> report.device().equals(device))
                             .map(report -> tuple(report.at(), report.values().get(attribute)))
                             .toList());
         }
-        assertThat(mirror.faults("", BEGIN, end, 100))
-                .extracting(Fault::kind)
-                .doesNotContain(Fault.Kind.GAP, Fault.Kind.REPLAY, Fault.Kind.CLOCK_SHIFT);
+        assertThat(readModel.faults("", START, end, 100))
+                .extracting(IngestFault::kind)
+                .doesNotContain(IngestFault.Kind.GAP, IngestFault.Kind.REPLAY, IngestFault.Kind.CLOCK_SHIFT);
     }
 
-    private void eachOrderWasGivenOnceAndConfirmed(List<Order> stages) {
+    private void assertEachCommandConfirmedOnce(List<DeviceCommand> stages) {
         for (String signal : signals) {
             assertThat(stages)
-                    .filteredOn(order -> order.device().equals(signal))
-                    .extracting(Order::stage)
+                    .filteredOn(command -> command.device().equals(signal))
+                    .extracting(DeviceCommand::stage)
                     .containsExactly(Stage.SENT, Stage.ACKNOWLEDGED, Stage.APPLIED, Stage.CONFIRMED);
         }
     }
 
-    private void oneAlertAndOneLawfulCase(Engine engine, String alert, String number) {
-        assertThat(engine.catchUp(PATIENCE)).isTrue();
+    private void assertOneAlertAndConformantCase(Engine engine, String alert, String number) {
+        assertThat(engine.catchUp(TIMEOUT)).isTrue();
         assertThat(alerts(engine)).extracting(Alert::id).containsExactly(alert);
-        assertThat(engine.controlRoom().alerts().steps(AUDITOR, alert))
-                .extracting(Alerts.Step::what)
+        assertThat(engine.city().alerts().history(AUDITOR, alert))
+                .extracting(AlertService.HistoryEntry::transition)
                 .containsExactly("alert-raised", "alert-case-opened");
         assertThat(cases(engine)).extracting(CityCase::number).containsExactly(number);
-        assertThat(engine.cases().trail(AUDITOR, number))
+        assertThat(engine.cases().auditTrail(AUDITOR, number))
                 .filteredOn(step -> step.transition().equals("completed"))
-                .extracting(Cases.Step::element)
+                .extracting(CaseService.Step::element)
                 .containsOnlyOnce("order");
         assertThat(engine.audit(AUDITOR).differences()).isEmpty();
-        assertThat(WatchedTown.objections(engine)).isEmpty();
+        assertThat(ClosedLoopCityFixture.conformanceFindings(engine)).isEmpty();
     }
 
-    private void equip() {
-        PATIENT.act(() -> cluster.leader()
+    private void setUpDevices() {
+        RETRY.run(() -> cluster.leader()
                 .twin()
                 .journal()
-                .append(town.stream().map(Event.Described::new).toList()));
-        Devices devices = anyEngine().controlRoom().devices();
+                .append(entities.stream().map(TwinEvent.EntityUpserted::new).toList()));
+        DeviceService devices = anyEngine().city().devices();
         List<String> all = Stream.concat(detectors.stream(), signals.stream()).toList();
-        Map<String, String> keys = new HashMap<>(PATIENT.on(() -> devices.issue(ADMIN, List.of(Cabinet.NAME), "")));
-        keys.putAll(PATIENT.on(() -> devices.issue(ADMIN, all, Cabinet.NAME)));
+        Map<String, String> keys = new HashMap<>(RETRY.call(() -> devices.issueKeys(ADMIN, List.of(FakeRoadsideGateway.NAME), "")));
+        keys.putAll(RETRY.call(() -> devices.issueKeys(ADMIN, all, FakeRoadsideGateway.NAME)));
         cluster.nodes.forEach(
-                node -> assertThat(node.engine().catchUp(PATIENCE)).isTrue());
-        cabinet = new Cabinet(cluster.nodes.stream().map(Node::door).toList(), keys, clock, (signal, what, value) -> {
+                node -> assertThat(node.engine().catchUp(TIMEOUT)).isTrue());
+        gateway = new FakeRoadsideGateway(cluster.nodes.stream().map(Node::endpoint).toList(), keys, clock, (signal, what, value) -> {
             switched.add(signal);
             return Optional.empty();
         });
@@ -215,37 +215,37 @@ class CityFailoverIT {
                 .findFirst()
                 .orElseThrow()
                 .engine();
-        assertThat(standby.catchUp(PATIENCE)).isTrue();
-        Tasks tasks = standby.tasks();
+        assertThat(standby.catchUp(TIMEOUT)).isTrue();
+        UserTaskService tasks = standby.tasks();
         String task = tasks.inbox(OPERATOR, number).getFirst().id();
-        PATIENT.complete(tasks, OPERATOR, task, Map.of("plan", "A", "choiceReason", "入口排队"));
+        RETRY.complete(tasks, OPERATOR, task, Map.of("plan", "A", "choiceReason", "入口排队"));
     }
 
     /** Keeps the gateway, the jam and the clock running, because an election leaves locks that must expire. */
     private void await(String what, BooleanSupplier condition) {
-        Until.isDone(what, () -> {
+        TwinAwait.untilSlow(what, () -> {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            pass(Duration.ofMillis(50));
-            if (cabinet.tend() && clock.instant().isAfter(lastRound.plusSeconds(30))) {
-                round();
+            advanceClock(Duration.ofMillis(50));
+            if (gateway.poll() && clock.instant().isAfter(lastReport.plusSeconds(30))) {
+                reportCongestion();
             }
             return false;
         });
     }
 
-    private void round() {
-        lastRound = clock.instant();
-        report(detectors, Map.of(Terms.OCCUPANCY, 50.0 + lastRound.getEpochSecond() % 7));
+    private void reportCongestion() {
+        lastReport = clock.instant();
+        report(detectors, Map.of(CityVocabulary.OCCUPANCY, 50.0 + lastReport.getEpochSecond() % 7));
     }
 
     /** Reports the new state of the signals that have switched, if the gateway is idle. */
     private void readBack(List<String> some) {
         List<String> peak = some.stream().filter(switched::contains).toList();
-        if (!peak.isEmpty() && cabinet.tend()) {
-            pass(Duration.ofMillis(1));
-            report(peak, Map.of(Terms.PROGRAMME, "peak"));
+        if (!peak.isEmpty() && gateway.poll()) {
+            advanceClock(Duration.ofMillis(1));
+            report(peak, Map.of(CityVocabulary.PROGRAMME, "peak"));
         }
     }
 
@@ -254,21 +254,21 @@ class CityFailoverIT {
                 .map(device -> new Report(device, clock.instant(), values))
                 .toList();
         reported.addAll(reports);
-        cabinet.report(reports);
+        gateway.report(reports);
     }
 
-    private void pass(Duration span) {
+    private void advanceClock(Duration span) {
         clock.set(clock.instant().plus(span));
     }
 
-    private boolean isOrdered(String signal) {
+    private boolean hasCommand(String signal) {
         return stage(signal) != null;
     }
 
     /** Returns null if the signal has no command. */
     private Stage stage(String signal) {
-        Order order = cluster.leader().mirror().now().desired(signal).get(Terms.PROGRAMME);
-        return order == null ? null : order.stage();
+        DeviceCommand command = cluster.leader().readModel().now().desired(signal).get(CityVocabulary.PROGRAMME);
+        return command == null ? null : command.stage();
     }
 
     private List<String> tokens() {
@@ -282,14 +282,14 @@ class CityFailoverIT {
     }
 
     private static List<CityCase> cases(Engine engine) {
-        return PATIENT.on(() -> engine.controlRoom().dispatch().cases(AUDITOR, Optional.empty()));
+        return RETRY.call(() -> engine.city().cityCases().cases(AUDITOR, Optional.empty()));
     }
 
     private static List<Alert> alerts(Engine engine) {
-        return PATIENT.on(() -> engine.controlRoom().alerts().standing(AUDITOR, Optional.empty()));
+        return RETRY.call(() -> engine.city().alerts().listActive(AUDITOR, Optional.empty()));
     }
 
-    private static Map<String, Object> picture(State state) {
+    private static Map<String, Object> snapshot(CityState state) {
         Map<String, Object> all = new TreeMap<>();
         state.entities()
                 .forEach(it -> all.put(
@@ -298,10 +298,10 @@ class CityFailoverIT {
     }
 
     private List<String> onCorridor(String type) {
-        return town.stream()
+        return entities.stream()
                 .filter(it ->
-                        it.type().equals(type) && !it.links(Terms.ON_CORRIDOR).isEmpty())
-                .map(Entity::id)
+                        it.type().equals(type) && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty())
+                .map(CityEntity::id)
                 .toList();
     }
 }

@@ -3,7 +3,7 @@ package org.chancery.twin;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.twin.WatchedTown.AUDITOR;
+import static org.chancery.twin.ClosedLoopCityFixture.AUDITOR;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.chancery.console.clock.SetClock;
-import org.chancery.engine.Alerts.Alert;
-import org.chancery.engine.Cases;
-import org.chancery.engine.Dispatch.CityCase;
-import org.chancery.engine.Dispatch.Effect;
+import org.chancery.console.sla.ManuallySetClock;
+import org.chancery.engine.AlertService.Alert;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.engine.CityCaseService.Effect;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.SimulatedCity.Trip;
-import org.chancery.twin.SimulatedCity.Way;
+import org.chancery.twin.SimulatedCity.TripType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,61 +40,61 @@ class ClosedLoopIT {
     private static final Duration HOUR = Duration.ofHours(1);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
-    void aJamOpensACaseWhoseOrdersRelieveItAndWhoseEffectIsPublished() {
-        List<Trip> without = unwatched();
-        try (WatchedTown city = new WatchedTown(CONGESTED, folder.resolve("watched"))) {
-            Alert jam = jam(city);
+    void jamOpensACaseWhoseOrdersRelieveItAndWhoseEffectIsPublished() {
+        List<Trip> without = baselineTrips();
+        try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CONGESTED, directory.resolve("watched"))) {
+            Alert jam = runUntilJamCase(city);
             String number = jam.caseNumber().orElseThrow();
-            assertThat(Evidence.of(city.mirror(), jam.evidence()).orElseThrow().readings())
-                    .extracting(Evidence.Series::device)
+            assertThat(AlertEvidence.find(city.readModel(), jam.evidence()).orElseThrow().readings())
+                    .extracting(AlertEvidence.Series::device)
                     .isNotEmpty()
-                    .isSubsetOf(entries());
+                    .isSubsetOf(entryDetectors());
             assertThat(city.cases("ctt").getFirst().tokens()).contains("settle");
             assertThat(programmes(city)).containsOnly("peak");
 
-            city.live(HOUR);
-            List<Trip> with = ofTheHour(city.town);
-            assertThat(change(Way.CORRIDOR, without, with)).isLessThanOrEqualTo(-0.30);
-            assertThat(change(Way.CROSS, without, with)).isLessThanOrEqualTo(0.05);
+            city.runUntil(HOUR);
+            List<Trip> with = tripsAfterStart(city.simulation);
+            assertThat(relativeChange(TripType.CORRIDOR, without, with)).isLessThanOrEqualTo(-0.30);
+            assertThat(relativeChange(TripType.CROSS, without, with)).isLessThanOrEqualTo(0.05);
 
             assertThat(city.cases("ctt")).isEmpty();
             assertThat(programmes(city)).containsOnly("normal");
-            assertThat(city.orders())
-                    .extracting(Order::caseNumber, Order::stage)
-                    .containsOnly(tuple(number, Order.Stage.CONFIRMED));
-            assertThat(completed(city, number)).containsSubsequence("read", "whatIf", "order", "measure", "order");
-            List<Effect> effects = city.dispatch().effects(Cases.MOST);
+            assertThat(city.commands())
+                    .extracting(DeviceCommand::caseNumber, DeviceCommand::stage)
+                    .containsOnly(tuple(number, DeviceCommand.Stage.CONFIRMED));
+            assertThat(completedElements(city, number)).containsSubsequence("read", "whatIf", "order", "measure", "order");
+            List<Effect> effects = city.cityCases().effects(CaseService.MAX_RESULTS);
             assertThat(effects).extracting(Effect::caseNumber).containsExactly(number);
             Effect effect = effects.getFirst();
             assertThat(effect.after())
                     .isLessThan(effect.before())
-                    .isLessThan(effect.without().orElseThrow());
+                    .isLessThan(effect.baseline().orElseThrow());
             assertThat(new String(city.engine.ledger().leaf(effect.leaf()).publicPart(), UTF_8))
                     .contains("\"effectBefore\":", "\"effectAfter\":", "\"ordersHash\":\"");
-            assertThat(WatchedTown.objections(city.engine)).isEmpty();
+            assertThat(ClosedLoopCityFixture.conformanceFindings(city.engine)).isEmpty();
         }
     }
 
     @Test
-    void aSpoofAReplayAShiftedClockAndAStuckValueHaveFourReasonsAndNothingIsOrdered() {
-        List<String> stations = ids(it -> it.type().equals(Terms.AIR_STATION));
-        String spoofed = entries().getFirst();
+    void spoofAReplayAShiftedClockAndAStuckValueHaveFourReasonsAndNothingIsOrdered() {
+        List<String> stations = ids(it -> it.type().equals(CityVocabulary.AIR_STATION));
+        String spoofed = entryDetectors().getFirst();
         String replayed = stations.getLast();
         String shifted = stations.getFirst();
-        String stuck = entries().getLast();
-        try (WatchedTown city = new WatchedTown(CALM, folder)) {
-            city.live(Duration.ofMinutes(3));
-            city.town.suffer(new Mischief.Spoofed(spoofed, Map.of(Terms.OCCUPANCY, 80.0)));
-            city.town.suffer(new Mischief.Replayed(replayed));
-            city.town.suffer(new Mischief.ClockShifted(shifted, Duration.ofHours(-2)));
-            city.town.suffer(new Mischief.Stuck(stuck));
-            city.live(Duration.ofMinutes(22));
+        String stuck = entryDetectors().getLast();
+        try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CALM, directory)) {
+            city.runUntil(Duration.ofMinutes(3));
+            city.simulation.inject(new FaultInjection.Spoofed(spoofed, Map.of(CityVocabulary.OCCUPANCY, 80.0)));
+            city.simulation.inject(new FaultInjection.Replayed(replayed));
+            city.simulation.inject(new FaultInjection.ClockShifted(shifted, Duration.ofHours(-2)));
+            city.simulation.inject(new FaultInjection.Stuck(stuck));
+            city.runUntil(Duration.ofMinutes(22));
 
             // The stuck value is detected last; by then the rule engine has seen 15 minutes of the spoofed jam.
-            Until.isDone("each is to be inspected", () -> city.cases("iot").size() >= 4);
+            TwinAwait.untilSlow("each is to be inspected", () -> city.cases("iot").size() >= 4);
             assertThat(city.alerts())
                     .extracting(Alert::rule, Alert::subject)
                     .containsExactlyInAnyOrder(
@@ -102,30 +102,30 @@ class ClosedLoopIT {
                             tuple("replayed", replayed),
                             tuple("clock-shifted", shifted),
                             tuple("stuck", stuck));
-            assertThat(city.dispatch().cases(AUDITOR, Optional.empty()))
+            assertThat(city.cityCases().cases(AUDITOR, Optional.empty()))
                     .extracting(CityCase::service)
                     .containsOnly("iot");
             assertThat(city.stages).isEmpty();
-            assertThat(WatchedTown.objections(city.engine)).isEmpty();
+            assertThat(ClosedLoopCityFixture.conformanceFindings(city.engine)).isEmpty();
         }
     }
 
     @Test
-    void aSignalThatRefusesIsNotAppliedAndTheCaseTakesAllBack() {
+    void signalThatRejectsIsNotAppliedAndTheCaseTakesAllBack() {
         String signal = signals().getFirst();
-        try (WatchedTown city = new WatchedTown(CONGESTED, folder)) {
-            city.town.suffer(new Mischief.Refusing(signal));
-            String number = jam(city).caseNumber().orElseThrow();
+        try (ClosedLoopCityFixture city = new ClosedLoopCityFixture(CONGESTED, directory)) {
+            city.simulation.inject(new FaultInjection.Rejecting(signal));
+            String number = runUntilJamCase(city).caseNumber().orElseThrow();
 
-            assertThat(city.orders())
-                    .filteredOn(order -> order.stage() != Order.Stage.CONFIRMED)
-                    .extracting(Order::device, Order::stage, Order::reason)
-                    .containsOnly(tuple(signal, Order.Stage.NOT_APPLIED, "refused"));
-            assertThat(completed(city, number)).containsSubsequence("whatIf", "order", "takeBack", "inspect");
+            assertThat(city.commands())
+                    .filteredOn(command -> command.stage() != DeviceCommand.Stage.CONFIRMED)
+                    .extracting(DeviceCommand::device, DeviceCommand::stage, DeviceCommand::reason)
+                    .containsOnly(tuple(signal, DeviceCommand.Stage.NOT_APPLIED, "refused"));
+            assertThat(completedElements(city, number)).containsSubsequence("whatIf", "order", "takeBack", "inspect");
             assertThat(city.cases("ctt").getFirst().tokens()).containsExactly("mend");
             assertThat(programmes(city)).containsOnly("normal");
             assertThat(city.cases("iot")).extracting(CityCase::subject).containsExactly(signal);
-            assertThat(WatchedTown.objections(city.engine)).isEmpty();
+            assertThat(ClosedLoopCityFixture.conformanceFindings(city.engine)).isEmpty();
         }
     }
 
@@ -133,11 +133,11 @@ class ClosedLoopIT {
      * Runs until there is a jam, then until its case is idle. The rule fires in the tenth minute, which is simulated in
      * one step, so the case always starts at the same second regardless of the rule engine's timing.
      */
-    private static Alert jam(WatchedTown city) {
-        city.live(Duration.ofSeconds(570));
-        city.go(90);
-        Until.isDone("the jam has a case", () -> !city.cases("ctt").isEmpty());
-        city.rest();
+    private static Alert runUntilJamCase(ClosedLoopCityFixture city) {
+        city.runUntil(Duration.ofSeconds(570));
+        city.advance(90);
+        TwinAwait.untilSlow("the jam has a case", () -> !city.cases("ctt").isEmpty());
+        city.awaitIdle();
         List<Alert> alerts = city.alerts();
         assertThat(alerts)
                 .extracting(Alert::rule, Alert::subject)
@@ -145,55 +145,55 @@ class ClosedLoopIT {
         return alerts.getFirst();
     }
 
-    private List<Trip> unwatched() {
-        SetClock clock = new SetClock(WatchedTown.BEGIN);
-        try (SimulatedCity town = SimulatedCity.alone(CONGESTED, folder.resolve("unwatched"), clock)) {
+    private List<Trip> baselineTrips() {
+        ManuallySetClock clock = new ManuallySetClock(ClosedLoopCityFixture.START);
+        try (SimulatedCity simulation = SimulatedCity.standalone(CONGESTED, directory.resolve("unwatched"), clock)) {
             for (int second = 1; second <= HOUR.toSeconds(); second++) {
-                clock.set(WatchedTown.BEGIN.plusSeconds(second));
-                town.step();
+                clock.set(ClosedLoopCityFixture.START.plusSeconds(second));
+                simulation.step();
             }
-            return ofTheHour(town);
+            return tripsAfterStart(simulation);
         }
     }
 
-    private static List<Trip> ofTheHour(SimulatedCity town) {
-        return town.trips().stream().filter(trip -> !trip.setOut().isNegative()).toList();
+    private static List<Trip> tripsAfterStart(SimulatedCity simulation) {
+        return simulation.trips().stream().filter(trip -> !trip.departure().isNegative()).toList();
     }
 
-    private static double change(Way way, List<Trip> without, List<Trip> with) {
-        double before = Trip.mean(without, way);
-        double after = Trip.mean(with, way);
+    private static double relativeChange(TripType way, List<Trip> without, List<Trip> with) {
+        double before = Trip.meanSeconds(without, way);
+        double after = Trip.meanSeconds(with, way);
         System.out.printf("ClosedLoopIT: %s takes %.0f s without action, %.0f s with%n", way, before, after);
         return after / before - 1;
     }
 
-    private static List<String> completed(WatchedTown city, String number) {
-        return city.engine.cases().trail(AUDITOR, number).stream()
+    private static List<String> completedElements(ClosedLoopCityFixture city, String number) {
+        return city.engine.cases().auditTrail(AUDITOR, number).stream()
                 .filter(step -> step.transition().equals("completed"))
-                .map(Cases.Step::element)
+                .map(CaseService.Step::element)
                 .toList();
     }
 
-    private static List<Object> programmes(WatchedTown city) {
-        State now = city.mirror().now();
+    private static List<Object> programmes(ClosedLoopCityFixture city) {
+        CityState now = city.readModel().now();
         return signals().stream()
-                .map(signal -> now.reported(signal).get(Terms.PROGRAMME).value())
+                .map(signal -> now.reported(signal).get(CityVocabulary.PROGRAMME).value())
                 .toList();
     }
 
-    private static List<String> entries() {
-        return ids(it -> it.value(Terms.ENTRY).equals(Optional.of(true)));
+    private static List<String> entryDetectors() {
+        return ids(it -> it.value(CityVocabulary.ENTRY).equals(Optional.of(true)));
     }
 
     private static List<String> signals() {
         return ids(it ->
-                it.type().equals(Terms.SIGNAL) && !it.links(Terms.ON_CORRIDOR).isEmpty());
+                it.type().equals(CityVocabulary.SIGNAL) && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty());
     }
 
-    private static List<String> ids(Predicate<Entity> wanted) {
+    private static List<String> ids(Predicate<CityEntity> wanted) {
         return SyntheticCity.entities(CONGESTED.seed(), CONGESTED.sensors()).stream()
                 .filter(wanted)
-                .map(Entity::id)
+                .map(CityEntity::id)
                 .toList();
     }
 }

@@ -10,33 +10,33 @@ import org.junit.jupiter.api.Test;
 
 class SyntheticCityTest {
 
-    private static final List<Entity> TOWN = SyntheticCity.entities(1, 300);
-    private static final Map<String, Entity> BY_ID = TOWN.stream().collect(Collectors.toMap(Entity::id, it -> it));
+    private static final List<CityEntity> CITY = SyntheticCity.entities(1, 300);
+    private static final Map<String, CityEntity> BY_ID = CITY.stream().collect(Collectors.toMap(CityEntity::id, it -> it));
 
-    private static Stream<Entity> all(String type) {
-        return TOWN.stream().filter(it -> it.type().equals(type));
+    private static Stream<CityEntity> all(String type) {
+        return CITY.stream().filter(it -> it.type().equals(type));
     }
 
-    private static long devices(List<Entity> town) {
-        return town.stream().filter(it -> it.value(Terms.PERIOD).isPresent()).count();
-    }
-
-    @Test
-    void aSeedAlwaysGivesTheSameTownAndAnotherSeedAnother() {
-        assertThat(SyntheticCity.entities(1, 300).equals(TOWN)).isTrue();
-        assertThat(SyntheticCity.entities(2, 300).equals(TOWN)).isFalse();
+    private static long devices(List<CityEntity> city) {
+        return city.stream().filter(it -> it.value(CityVocabulary.PERIOD).isPresent()).count();
     }
 
     @Test
-    void itHasAsManyDevicesAsAreAskedFor() {
-        assertThat(devices(TOWN)).isEqualTo(300);
+    void seedAlwaysGivesTheSameTownAndAnotherSeedAnother() {
+        assertThat(SyntheticCity.entities(1, 300).equals(CITY)).isTrue();
+        assertThat(SyntheticCity.entities(2, 300).equals(CITY)).isFalse();
+    }
+
+    @Test
+    void hasAsManyDevicesAsAreAskedFor() {
+        assertThat(devices(CITY)).isEqualTo(300);
         assertThat(devices(SyntheticCity.entities(1, 10_000))).isEqualTo(10_000);
         assertThat(devices(SyntheticCity.entities(1, 0))).isEqualTo(237);
     }
 
     @Test
     void everythingHasAPlaceAndTwoNamesAndLinksOnlyToWhatIsThere() {
-        for (Entity entity : TOWN) {
+        for (CityEntity entity : CITY) {
             assertThat(entity.location().orElseThrow().isValid())
                     .as(entity.id())
                     .isTrue();
@@ -48,45 +48,45 @@ class SyntheticCityTest {
     }
 
     @Test
-    void buildingsStandOnTheirParcelsAndTheseInTheirDistricts() {
-        assertThat(all(Terms.BUILDING).count()).isBetween(2_000L, 4_000L);
-        assertThat(all(Terms.BUILDING)).allMatch(it -> isWithin(it, Terms.ON_PARCEL));
-        assertThat(all(Terms.PARCEL)).allMatch(it -> isWithin(it, Terms.IN_DISTRICT));
+    void buildingsLieInTheirParcelsAndDistricts() {
+        assertThat(all(CityVocabulary.BUILDING).count()).isBetween(2_000L, 4_000L);
+        assertThat(all(CityVocabulary.BUILDING)).allMatch(it -> isWithin(it, CityVocabulary.ON_PARCEL));
+        assertThat(all(CityVocabulary.PARCEL)).allMatch(it -> isWithin(it, CityVocabulary.IN_DISTRICT));
     }
 
-    private static boolean isWithin(Entity entity, String link) {
-        Entity around = BY_ID.get(entity.links(link).getFirst());
+    private static boolean isWithin(CityEntity entity, String link) {
+        CityEntity around = BY_ID.get(entity.links(link).getFirst());
         return around.location().orElseThrow().contains(entity.location().orElseThrow());
     }
 
     @Test
     void everyDistrictHasWhatAnOrderAgainstSmogNeeds() {
-        assertThat(all(Terms.DISTRICT)).hasSize(5).allSatisfy(district -> {
-            Map<String, Long> there = TOWN.stream()
-                    .filter(it -> it.links(Terms.IN_DISTRICT).contains(district.id()))
-                    .collect(Collectors.groupingBy(Entity::type, Collectors.counting()));
+        assertThat(all(CityVocabulary.DISTRICT)).hasSize(5).allSatisfy(district -> {
+            Map<String, Long> there = CITY.stream()
+                    .filter(it -> it.links(CityVocabulary.IN_DISTRICT).contains(district.id()))
+                    .collect(Collectors.groupingBy(CityEntity::type, Collectors.counting()));
             assertThat(there)
-                    .containsEntry(Terms.POST, 7L)
-                    .containsEntry(Terms.AIR_STATION, 4L)
-                    .containsKeys(Terms.SCHOOL, Terms.COMPANY, Terms.LICENCE);
+                    .containsEntry(CityVocabulary.POST, 7L)
+                    .containsEntry(CityVocabulary.AIR_STATION, 4L)
+                    .containsKeys(CityVocabulary.SCHOOL, CityVocabulary.COMPANY, CityVocabulary.LICENCE);
         });
     }
 
     @Test
-    void anEntryHasTwoNeighboursOnItsRoad() {
-        assertThat(all(Terms.DETECTOR).filter(it -> it.value(Terms.ENTRY).isPresent()))
+    void entryHasTwoNeighboursOnItsRoad() {
+        assertThat(all(CityVocabulary.DETECTOR).filter(it -> it.value(CityVocabulary.ENTRY).isPresent()))
                 .hasSize(2)
-                .allSatisfy(entry -> assertThat(entry.links(Terms.NEIGHBOURS))
+                .allSatisfy(entry -> assertThat(entry.links(CityVocabulary.NEIGHBOURS))
                         .hasSize(2)
-                        .allMatch(id -> BY_ID.get(id).links(Terms.OBSERVES).equals(entry.links(Terms.OBSERVES))));
+                        .allMatch(id -> BY_ID.get(id).links(CityVocabulary.OBSERVES).equals(entry.links(CityVocabulary.OBSERVES))));
     }
 
     @Test
-    void theMetersOfDwellingsAndNoOthersArePersonal() {
-        assertThat(all(Terms.METER)).anyMatch(Entity::isPersonal).allSatisfy(meter -> {
-            Entity observed = BY_ID.get(meter.links(Terms.OBSERVES).getFirst());
+    void metersOfDwellingsAndNoOthersArePersonal() {
+        assertThat(all(CityVocabulary.METER)).anyMatch(CityEntity::isPersonal).allSatisfy(meter -> {
+            CityEntity observed = BY_ID.get(meter.links(CityVocabulary.OBSERVES).getFirst());
             assertThat(meter.isPersonal())
-                    .isEqualTo(observed.value(Terms.USE).orElse("").equals("dwelling"));
+                    .isEqualTo(observed.value(CityVocabulary.USE).orElse("").equals("dwelling"));
         });
     }
 }

@@ -23,9 +23,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.chancery.console.clock.SetClock;
+import org.chancery.console.sla.ManuallySetClock;
 import org.chancery.engine.EngineException;
-import org.chancery.ledger.Entry;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Leaf;
 import org.chancery.testkit.TestSeed;
 import org.junit.jupiter.api.AfterEach;
@@ -39,45 +39,45 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class TimeTravelPropertyTest {
 
-    private static final Instant BEGIN = Instant.parse("2027-03-01T12:00:00Z");
+    private static final Instant START = Instant.parse("2027-03-01T12:00:00Z");
     private static final int MINUTES = 120;
     private static final int CHAPTER = 1_500;
-    private static final List<String> ATTRIBUTES = List.of(Terms.POWER, Terms.ENERGY);
+    private static final List<String> ATTRIBUTES = List.of(CityVocabulary.POWER, CityVocabulary.ENERGY);
     private static final List<String> IDS =
-            IntStream.range(0, 12).mapToObj(i -> Terms.id(Terms.METER, "m" + i)).toList();
+            IntStream.range(0, 12).mapToObj(i -> CityVocabulary.id(CityVocabulary.METER, "m" + i)).toList();
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
-    private final SetClock clock = new SetClock(BEGIN);
-    private final List<Picture> recorded = new ArrayList<>();
-    private final List<Reading> readings = new ArrayList<>();
-    private final List<Order> unfinished = new ArrayList<>();
-    private TrialTwin twin;
+    private final ManuallySetClock clock = new ManuallySetClock(START);
+    private final List<StateSnapshot> recorded = new ArrayList<>();
+    private final List<SensorReading> readings = new ArrayList<>();
+    private final List<DeviceCommand> unfinished = new ArrayList<>();
+    private TwinFixture twin;
 
-    private record Picture(List<Entity> entities, List<Entity> lamps, Map<String, List<?>> reportedAndDesired) {
+    private record StateSnapshot(List<CityEntity> entities, List<CityEntity> lamps, Map<String, List<?>> reportedAndDesired) {
 
-        static Picture of(State state) {
+        static StateSnapshot of(CityState state) {
             Map<String, List<?>> all = new TreeMap<>();
             IDS.forEach(id -> all.put(id, List.of(Map.copyOf(state.reported(id)), Map.copyOf(state.desired(id)))));
-            return new Picture(List.copyOf(state.entities()), List.copyOf(state.ofType(Terms.LAMP)), all);
+            return new StateSnapshot(List.copyOf(state.entities()), List.copyOf(state.ofType(CityVocabulary.LAMP)), all);
         }
     }
 
     @BeforeEach
-    void live() {
-        twin = TrialTwin.start(folder.resolve("leader"), clock, CHAPTER);
+    void recordRandomHistory() {
+        twin = TwinFixture.start(directory.resolve("leader"), clock, CHAPTER);
         for (int minute = 0; minute < MINUTES; minute++) {
             for (int second = 1 + random.nextInt(70); second <= 60; second += random.nextInt(50)) {
                 clock.set(minute(minute - 1).plusSeconds(second));
                 twin.journal()
-                        .append(Stream.generate(this::event)
+                        .append(Stream.generate(this::randomEvent)
                                 .limit(1 + random.nextInt(20))
                                 .toList());
             }
-            recorded.add(Picture.of(twin.mirror().now()));
+            recorded.add(StateSnapshot.of(twin.readModel().now()));
         }
     }
 
@@ -87,176 +87,176 @@ class TimeTravelPropertyTest {
     }
 
     private static Instant minute(int minute) {
-        return BEGIN.plus(Duration.ofMinutes(minute + 1));
+        return START.plus(Duration.ofMinutes(minute + 1));
     }
 
     private <T> T anyOf(List<T> all) {
         return all.get(random.nextInt(all.size()));
     }
 
-    private Event event() {
+    private TwinEvent randomEvent() {
         String id = anyOf(IDS);
         return switch (random.nextInt(40)) {
             case 0, 1 ->
-                new Event.Described(new Entity(id, anyOf(List.of(Terms.LAMP, Terms.METER)), Map.of())
-                        .having(Terms.PERIOD, random.nextInt(60))
-                        .having(Terms.PERSONAL, random.nextInt(20) == 0));
-            case 2 -> new Event.Removed(id);
-            case 3, 4, 5, 6 -> order(id);
-            default -> reading(id);
+                new TwinEvent.EntityUpserted(new CityEntity(id, anyOf(List.of(CityVocabulary.LAMP, CityVocabulary.METER)), Map.of())
+                        .withProperty(CityVocabulary.PERIOD, random.nextInt(60))
+                        .withProperty(CityVocabulary.PERSONAL, random.nextInt(20) == 0));
+            case 2 -> new TwinEvent.EntityRemoved(id);
+            case 3, 4, 5, 6 -> randomCommand(id);
+            default -> randomReading(id);
         };
     }
 
-    private Order order(String device) {
-        Order order = unfinished.isEmpty() || random.nextInt(3) == 0
-                ? new Order("o" + random.nextLong(), "c", device, Terms.SWITCH, "on", Order.Stage.SENT, BEGIN, "")
+    private DeviceCommand randomCommand(String device) {
+        DeviceCommand command = unfinished.isEmpty() || random.nextInt(3) == 0
+                ? new DeviceCommand("o" + random.nextLong(), "c", device, CityVocabulary.SWITCH, "on", DeviceCommand.Stage.SENT, START, "")
                 : unfinished
                         .remove(random.nextInt(unfinished.size()))
-                        .reaching(Order.Stage.values()[1 + random.nextInt(4)], clock.instant(), "");
-        if (!order.stage().isLast()) {
-            unfinished.add(order);
+                        .withStage(DeviceCommand.Stage.values()[1 + random.nextInt(4)], clock.instant(), "");
+        if (!command.stage().isFinal()) {
+            unfinished.add(command);
         }
-        return order;
+        return command;
     }
 
     /** Readings are up to ten minutes late; one in fifty has a timestamp that is days off. */
-    private Reading reading(String device) {
+    private SensorReading randomReading(String device) {
         long off = random.nextInt(50) == 0 ? random.nextLong(-1L << 29, 1L << 29) : -random.nextInt(600_000);
-        Reading reading = new Reading(
+        SensorReading reading = new SensorReading(
                 device,
                 anyOf(ATTRIBUTES),
                 clock.instant().plusMillis(off),
                 random.nextInt(10_000) / 100.0,
                 readings.size(),
-                anyOf(List.copyOf(EnumSet.complementOf(EnumSet.of(Quality.SEALED)))));
+                anyOf(List.copyOf(EnumSet.complementOf(EnumSet.of(ReadingQuality.SEALED)))));
         readings.add(reading);
         return reading;
     }
 
-    private void tellsWhatWasRecorded(Mirror mirror) {
-        assertThat(Picture.of(mirror.now())).as("now, seed %d", seed).isEqualTo(recorded.getLast());
+    private void assertMatchesRecording(TwinReadModel readModel) {
+        assertThat(StateSnapshot.of(readModel.now())).as("now, seed %d", seed).isEqualTo(recorded.getLast());
         for (int i = 0; i < 50; i++) {
             int minute = random.nextInt(MINUTES);
-            assertThat(Picture.of(mirror.at(minute(minute))))
+            assertThat(StateSnapshot.of(readModel.at(minute(minute))))
                     .as("minute %d, seed %d", minute, seed)
                     .isEqualTo(recorded.get(minute));
-            historyIsAsAList(mirror);
+            assertHistoryMatchesReference(readModel);
         }
     }
 
-    private void historyIsAsAList(Mirror mirror) {
-        Reading one = anyOf(readings);
+    private void assertHistoryMatchesReference(TwinReadModel readModel) {
+        SensorReading one = anyOf(readings);
         Instant from = random.nextBoolean() ? Instant.MIN : one.at();
         Instant until = random.nextInt(4) == 0 ? Instant.MAX : anyOf(readings).at();
-        int most = random.nextInt(1 << random.nextInt(8));
-        List<Reading> all = readings.stream()
+        int limit = random.nextInt(1 << random.nextInt(8));
+        List<SensorReading> all = readings.stream()
                 .filter(it -> it.device().equals(one.device()) && it.attribute().equals(one.attribute()))
                 .filter(it -> !it.at().isBefore(from) && it.at().isBefore(until))
-                .sorted(Comparator.comparing(Reading::at))
+                .sorted(Comparator.comparing(SensorReading::at))
                 .toList();
-        assertThat(mirror.readings(one.device(), one.attribute(), from, until, most))
+        assertThat(readModel.readings(one.device(), one.attribute(), from, until, limit))
                 .as("seed %d", seed)
-                .isEqualTo(all.subList(Math.max(0, all.size() - most), all.size()));
+                .isEqualTo(all.subList(Math.max(0, all.size() - limit), all.size()));
     }
 
     private Path file() {
-        return twin.config().folder().resolve("history.sqlite");
+        return twin.config().directory().resolve("history.sqlite");
     }
 
     /** @return the number of entries replayed */
-    private long restart(Work meanwhile) {
-        long before = twin.ledger().read();
+    private long restart(OfflineAction whileStopped) {
+        long before = twin.ledger().readCount();
         twin.restart(() -> {
             try {
-                meanwhile.run();
+                whileStopped.run();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (SQLException e) {
                 throw new IllegalStateException(e);
             }
         });
-        return twin.ledger().read() - before;
+        return twin.ledger().readCount() - before;
     }
 
-    private interface Work {
+    private interface OfflineAction {
         void run() throws IOException, SQLException;
     }
 
-    private Mirror onceWritable() {
-        Until.holds("it has read the journal", twin.journal()::isWritable);
-        return twin.mirror();
+    private TwinReadModel awaitWritable() {
+        TwinAwait.until("it has read the journal", twin.journal()::isWritable);
+        return twin.readModel();
     }
 
     @Test
-    void onTheLeaderOnASecondNodeAndAfterARestartThatReadsNothingAgain() {
-        tellsWhatWasRecorded(twin.mirror());
+    void historyMatchesOnLeaderFollowerAndAfterRestart() {
+        assertMatchesRecording(twin.readModel());
         assertThat(restart(() -> {})).isZero();
-        tellsWhatWasRecorded(twin.mirror());
-        try (TrialTwin second = twin.standby(folder.resolve("second"))) {
-            second.lead();
-            tellsWhatWasRecorded(second.mirror());
+        assertMatchesRecording(twin.readModel());
+        try (TwinFixture second = twin.standby(directory.resolve("second"))) {
+            second.becomeLeader();
+            assertMatchesRecording(second.readModel());
         }
     }
 
     @Test
-    void afterACrashThatCostsOneChapter() throws IOException {
-        twin.append(new Event.Kept("shelf", "key", Optional.of("the last chapter has been written")));
-        long before = twin.ledger().read();
-        Path killed = Files.createDirectory(folder.resolve("killed"));
+    void historyMatchesAfterACrash() throws IOException {
+        twin.append(new TwinEvent.DocumentStored("shelf", "key", Optional.of("the last chapter has been written")));
+        long before = twin.ledger().readCount();
+        Path killed = Files.createDirectory(directory.resolve("killed"));
         for (String name : List.of("history.sqlite", "history.sqlite-wal")) {
             Files.copy(file().resolveSibling(name), killed.resolve(name));
         }
-        try (TrialTwin again = twin.standby(killed)) {
-            again.lead();
-            assertThat(twin.ledger().read() - before).isLessThanOrEqualTo(CHAPTER / 50 + 1);
-            tellsWhatWasRecorded(again.mirror());
+        try (TwinFixture again = twin.standby(killed)) {
+            again.becomeLeader();
+            assertThat(twin.ledger().readCount() - before).isLessThanOrEqualTo(CHAPTER / 50 + 1);
+            assertMatchesRecording(again.readModel());
         }
     }
 
     @Test
-    void afterItsFileWasLostOrOverwritten() {
+    void historyMatchesAfterItsFileIsLost() {
         restart(() -> Files.delete(file()));
-        tellsWhatWasRecorded(onceWritable());
+        assertMatchesRecording(awaitWritable());
         restart(() -> Files.writeString(file(), "no database".repeat(1_000)));
-        tellsWhatWasRecorded(onceWritable());
+        assertMatchesRecording(awaitWritable());
     }
 
     @Test
-    void afterDamageThatIsFoundWhileItRunsAndOfWhichFollowersHearNothing() {
+    void historyMatchesAfterOnlineRepairWithoutNotifications() {
         restart(() -> {
             try (Connection sqlite = DriverManager.getConnection("jdbc:sqlite:" + file())) {
                 sqlite.createStatement().executeUpdate("update runs set readings = x'0202020000'");
             }
         });
-        List<Event> told = new CopyOnWriteArrayList<>();
-        twin.journal().follow(told::addAll);
-        Mirror mirror = twin.mirror();
-        assertThatThrownBy(() -> mirror.readings(IDS.getFirst(), Terms.POWER, Instant.MIN, Instant.MAX, 1))
+        List<TwinEvent> received = new CopyOnWriteArrayList<>();
+        twin.journal().subscribe(received::addAll);
+        TwinReadModel readModel = twin.readModel();
+        assertThatThrownBy(() -> readModel.readings(IDS.getFirst(), CityVocabulary.POWER, Instant.MIN, Instant.MAX, 1))
                 .isInstanceOf(EngineException.NotCurrent.class);
-        assertThat(Picture.of(mirror.now())).as("the present stays").isEqualTo(recorded.getLast());
-        onceWritable();
-        tellsWhatWasRecorded(mirror);
-        assertThat(told).isEmpty();
+        assertThat(StateSnapshot.of(readModel.now())).as("the present stays").isEqualTo(recorded.getLast());
+        awaitWritable();
+        assertMatchesRecording(readModel);
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void afterAPowerCutThatLeftTheLedgersStoreBehindTheHistory() {
+    void historyMatchesAfterPowerLossLeavesTheLedgerBehind() {
         List<Leaf> lost = new ArrayList<>();
-        long before = twin.ledger().read();
+        long before = twin.ledger().readCount();
         restart(() -> {
             twin.loseQuorum();
-            lost.addAll(twin.ledger().cutTo(10));
+            lost.addAll(twin.ledger().truncateTo(10));
         });
-        lost.forEach(leaf -> twin.ledger().put(new Entry(leaf.id(), leaf.publicPart(), leaf.privatePart())));
-        twin.lead();
-        assertThat(twin.ledger().read()).as("it waited, and did not begin anew").isEqualTo(before);
-        tellsWhatWasRecorded(twin.mirror());
+        lost.forEach(leaf -> twin.ledger().put(new LedgerEntry(leaf.id(), leaf.publicPart(), leaf.privatePart())));
+        twin.becomeLeader();
+        assertThat(twin.ledger().readCount()).as("it waited, and did not begin anew").isEqualTo(before);
+        assertMatchesRecording(twin.readModel());
     }
 
     @Test
-    void butNothingThatARestoredLedgerHasNot() {
-        restart(() -> twin.ledger().cutTo(0));
-        assertThat(onceWritable().now().entities()).isEmpty();
-        assertThat(twin.mirror().since()).isEmpty();
+    void historyDropsWhatARestoredLedgerLacks() {
+        restart(() -> twin.ledger().truncateTo(0));
+        assertThat(awaitWritable().now().entities()).isEmpty();
+        assertThat(twin.readModel().startTime()).isEmpty();
     }
 }

@@ -14,7 +14,7 @@ import java.time.Instant;
 class TwinArchitectureTest {
 
     @ArchTest
-    static final ArchRule IT_KNOWS_FACES_AND_NO_FRAMEWORK = noClasses()
+    static final ArchRule USES_ONLY_PUBLIC_APIS_AND_NO_FRAMEWORK = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -28,17 +28,17 @@ class TwinArchitectureTest {
                     "com.vaadin..");
 
     @ArchTest
-    static final ArchRule JENA_HAS_ONE_HOME = onlyIn("org.apache.jena..", "..twin.rdf");
+    static final ArchRule JENA_ONLY_IN_RDF = onlyIn("org.apache.jena..", "..twin.rdf");
 
     @ArchTest
-    static final ArchRule SQL_HAS_ONE_HOME = onlyIn("java.sql..", "..twin.history");
+    static final ArchRule SQL_ONLY_IN_HISTORY = onlyIn("java.sql..", "..twin.history");
 
     @ArchTest
-    static final ArchRule MQTT_IS_SPOKEN_TO_DEVICES_AND_SUBSCRIBERS =
+    static final ArchRule MQTT_ONLY_IN_INGEST_AND_NGSI =
             onlyIn("com.hivemq..", "..twin.ingest..", "..twin.ngsi..");
 
     @ArchTest
-    static final ArchRule NETTY_HAS_ONE_HOME = onlyIn("io.netty..", "..twin.ingest");
+    static final ArchRule NETTY_ONLY_IN_INGEST = onlyIn("io.netty..", "..twin.ingest");
 
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
@@ -51,10 +51,10 @@ class TwinArchitectureTest {
             .orShould()
             .callMethod(System.class, "currentTimeMillis");
 
-    private static ArchRule onlyIn(String library, String... homes) {
+    private static ArchRule onlyIn(String library, String... packages) {
         return noClasses()
                 .that()
-                .resideOutsideOfPackages(homes)
+                .resideOutsideOfPackages(packages)
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage(library);

@@ -18,22 +18,22 @@ import java.util.TreeMap;
  * @param size the checked tree size; greater than the index of the case's last leaf
  * @param root that tree's root hash, as in the checkpoint of that size
  */
-public record CaseCertificate(String origin, long size, String root, CaseJudgement judgement) {
+public record CaseCertificate(String origin, long size, String root, CaseConformance result) {
 
     private static final int VERSION = 1;
-    private static final FindingWords WORDS = new FindingWords(Locale.ENGLISH);
+    private static final CheckerFindingFormatter MESSAGES = new CheckerFindingFormatter(Locale.ENGLISH);
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
     public CaseCertificate {
-        if (judgement.lastLeaf() >= size) {
+        if (result.lastLeaf() >= size) {
             throw new IllegalArgumentException(
-                    "a tree of " + size + " does not contain leaf " + judgement.lastLeaf() + " of the case");
+                    "a tree of " + size + " does not contain leaf " + result.lastLeaf() + " of the case");
         }
     }
 
     /** Creates a certificate; empty if the case has not ended. */
-    public static Optional<CaseCertificate> of(String origin, long size, String root, CaseJudgement judgement) {
-        return judgement.ended().map(ended -> new CaseCertificate(origin, size, root, judgement));
+    public static Optional<CaseCertificate> of(String origin, long size, String root, CaseConformance result) {
+        return result.ended().map(ended -> new CaseCertificate(origin, size, root, result));
     }
 
     /**
@@ -49,22 +49,22 @@ public record CaseCertificate(String origin, long size, String root, CaseJudgeme
         members.put("origin", origin);
         members.put("size", size);
         members.put("root", root);
-        members.put("case", judgement.caseName());
-        judgement.model().ifPresent(model -> {
+        members.put("case", result.caseName());
+        result.model().ifPresent(model -> {
             members.put("process", model.key());
             members.put("version", model.version());
             members.put("model", model.hash());
         });
-        members.put("first", judgement.firstLeaf());
-        members.put("last", judgement.lastLeaf());
-        members.put("steps", judgement.steps());
-        judgement.ended().ifPresent(ended -> members.put("ended", ended.toString()));
+        members.put("first", result.firstLeaf());
+        members.put("last", result.lastLeaf());
+        members.put("steps", result.steps());
+        result.ended().ifPresent(ended -> members.put("ended", ended.toString()));
         members.put("verdict", verdict());
-        members.put("deviations", told(judgement.deviations()));
-        if (!judgement.recorded().isEmpty()) {
-            members.put("recorded", told(judgement.recorded()));
+        members.put("deviations", toJson(result.deviations()));
+        if (!result.recorded().isEmpty()) {
+            members.put("recorded", toJson(result.recorded()));
         }
-        members.put("notJudged", told(judgement.notJudged()));
+        members.put("notJudged", toJson(result.unchecked()));
         try {
             return JSON.writeValueAsString(members).getBytes(StandardCharsets.UTF_8);
         } catch (JsonProcessingException e) {
@@ -73,7 +73,7 @@ public record CaseCertificate(String origin, long size, String root, CaseJudgeme
     }
 
     private String verdict() {
-        return switch (judgement.verdict()) {
+        return switch (result.verdict()) {
             case LAWFUL -> "followed";
             case DEVIATED -> "deviated";
             case RECORDED -> "recorded";
@@ -81,18 +81,18 @@ public record CaseCertificate(String origin, long size, String root, CaseJudgeme
         };
     }
 
-    private static List<Map<String, Object>> told(List<Finding> findings) {
-        return findings.stream().map(CaseCertificate::told).toList();
+    private static List<Map<String, Object>> toJson(List<CheckerFinding> findings) {
+        return findings.stream().map(CaseCertificate::toJson).toList();
     }
 
-    private static Map<String, Object> told(Finding finding) {
-        Map<String, Object> told = new TreeMap<>();
-        told.put("leaf", finding.leaf());
-        told.put("step", finding.step());
-        told.put("element", finding.element());
-        told.put("code", finding.code());
-        told.put("details", new TreeMap<>(finding.details()));
-        told.put("reason", WORDS.of(finding));
-        return told;
+    private static Map<String, Object> toJson(CheckerFinding finding) {
+        Map<String, Object> json = new TreeMap<>();
+        json.put("leaf", finding.leaf());
+        json.put("step", finding.step());
+        json.put("element", finding.element());
+        json.put("code", finding.code());
+        json.put("details", new TreeMap<>(finding.details()));
+        json.put("reason", MESSAGES.format(finding));
+        return json;
     }
 }

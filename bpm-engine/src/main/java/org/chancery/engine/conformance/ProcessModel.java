@@ -20,73 +20,73 @@ import java.util.Set;
  * @param exOfficio whether the office opens its cases itself, so the initiator is not an applicant
  */
 public record ProcessModel(
-        Node process,
-        Map<String, Node> nodes,
+        ProcessNode process,
+        Map<String, ProcessNode> nodes,
         Set<String> publicFacts,
         Optional<Duration> retention,
         boolean exOfficio) {
 
     /** A node and the elements that a token would pass from there to a target, excluding the target. */
-    public record Way(Node at, List<String> skipped) {}
+    public record Route(ProcessNode node, List<String> skipped) {}
 
-    public Optional<Node> node(String id) {
+    public Optional<ProcessNode> node(String id) {
         return Optional.ofNullable(nodes.get(id));
     }
 
     /** Returns whether the element is nested at any depth inside the given node. */
-    boolean isInside(String id, Node outer) {
-        Optional<Node> at = node(id).flatMap(node -> node(node.parent()));
+    boolean isInside(String id, ProcessNode outer) {
+        Optional<ProcessNode> current = node(id).flatMap(node -> node(node.parent()));
         // bound the depth by the element count, in case the file is cyclic
-        for (int left = nodes.size(); at.isPresent() && left > 0; left--) {
-            if (at.get().id().equals(outer.id())) {
+        for (int remaining = nodes.size(); current.isPresent() && remaining > 0; remaining--) {
+            if (current.get().id().equals(outer.id())) {
                 return true;
             }
-            at = node(at.get().parent());
+            current = node(current.get().parent());
         }
         return false;
     }
 
-    public List<Node> within(Node scope) {
+    public List<ProcessNode> children(ProcessNode scope) {
         return nodes.values().stream()
                 .filter(node -> node.parent().equals(scope.id()))
                 .toList();
     }
 
     /** Returns the start event of a process, subprocess or event subprocess. */
-    public Optional<Node> start(Node scope) {
-        return within(scope).stream().filter(node -> node.is(Node.Kind.START)).findFirst();
+    public Optional<ProcessNode> startEvent(ProcessNode scope) {
+        return children(scope).stream().filter(node -> node.is(ProcessNode.Kind.START)).findFirst();
     }
 
     /** Returns whether this is an event subprocess that cancels the rest of its scope when it starts. */
-    boolean interrupts(Node event) {
-        return event.is(Node.Kind.EVENT_SUBPROCESS)
-                && start(event)
-                        .filter(start -> start.event().interrupting() && !start.triggeredBy(Node.Trigger.COMPENSATION))
+    boolean isInterrupting(ProcessNode event) {
+        return event.is(ProcessNode.Kind.EVENT_SUBPROCESS)
+                && startEvent(event)
+                        .filter(start -> start.event().interrupting() && !start.isTriggeredBy(ProcessNode.Trigger.COMPENSATION))
                         .isPresent();
     }
 
     /** Returns the scope's compensation event subprocess, which replaces the handlers inside it. */
-    Optional<Node> compensating(Node scope) {
-        return within(scope).stream()
-                .filter(node -> node.is(Node.Kind.EVENT_SUBPROCESS)
-                        && start(node)
-                                .filter(at -> at.triggeredBy(Node.Trigger.COMPENSATION))
+    Optional<ProcessNode> compensationSubprocess(ProcessNode scope) {
+        return children(scope).stream()
+                .filter(node -> node.is(ProcessNode.Kind.EVENT_SUBPROCESS)
+                        && startEvent(node)
+                                .filter(current -> current.isTriggeredBy(ProcessNode.Trigger.COMPENSATION))
                                 .isPresent())
                 .findFirst();
     }
 
-    Optional<Node.Flow> flow(String id) {
+    Optional<ProcessNode.Flow> flow(String id) {
         return nodes.values().stream()
-                .flatMap(node -> node.out().stream())
+                .flatMap(node -> node.outgoing().stream())
                 .filter(flow -> flow.id().equals(id))
                 .findFirst();
     }
 
     /** Returns the matching link events of the given kind. */
-    public List<Node> links(Node link, Node.Kind kind) {
+    public List<ProcessNode> links(ProcessNode link, ProcessNode.Kind kind) {
         return nodes.values().stream()
                 .filter(node -> node.is(kind)
-                        && node.triggeredBy(Node.Trigger.LINK)
+                        && node.isTriggeredBy(ProcessNode.Trigger.LINK)
                         && node.parent().equals(link.parent())
                         && node.event().detail().equals(link.event().detail()))
                 .toList();
@@ -96,41 +96,41 @@ public record ProcessModel(
      * Returns the elements from which a token can reach the target, each with its shortest route. Searches
      * breadth-first against the flows, and from interrupting boundary events to their hosts.
      */
-    public Map<String, Way> waysTo(Node target) {
-        Map<String, Way> ways = new LinkedHashMap<>();
-        Deque<Way> open = new ArrayDeque<>();
+    public Map<String, Route> routesTo(ProcessNode target) {
+        Map<String, Route> routes = new LinkedHashMap<>();
+        Deque<Route> open = new ArrayDeque<>();
         Set<String> seen = new HashSet<>(Set.of(target.id()));
-        open.add(new Way(target, List.of()));
+        open.add(new Route(target, List.of()));
         while (!open.isEmpty()) {
-            Way way = open.poll();
-            for (Node before : before(way.at())) {
+            Route route = open.poll();
+            for (ProcessNode before : predecessors(route.node())) {
                 if (seen.add(before.id())) {
                     List<String> skipped = new ArrayList<>(List.of(before.id()));
-                    skipped.addAll(way.skipped());
-                    Way further = new Way(before, List.copyOf(skipped));
-                    ways.put(before.id(), further);
-                    open.add(further);
+                    skipped.addAll(route.skipped());
+                    Route extended = new Route(before, List.copyOf(skipped));
+                    routes.put(before.id(), extended);
+                    open.add(extended);
                 }
             }
         }
-        return ways;
+        return routes;
     }
 
-    private List<Node> before(Node node) {
-        List<Node> before = new ArrayList<>();
-        node.in().stream().map(flow -> nodes.get(flow.source())).forEach(before::add);
-        if (node.is(Node.Kind.BOUNDARY) && node.event().interrupting()) {
+    private List<ProcessNode> predecessors(ProcessNode node) {
+        List<ProcessNode> before = new ArrayList<>();
+        node.incoming().stream().map(flow -> nodes.get(flow.source())).forEach(before::add);
+        if (node.is(ProcessNode.Kind.BOUNDARY) && node.event().interrupting()) {
             node(node.attachedTo()).ifPresent(before::add);
         }
-        if (node.triggeredBy(Node.Trigger.LINK) && node.is(Node.Kind.CATCH)) {
-            before.addAll(links(node, Node.Kind.THROW));
+        if (node.isTriggeredBy(ProcessNode.Trigger.LINK) && node.is(ProcessNode.Kind.CATCH)) {
+            before.addAll(links(node, ProcessNode.Kind.THROW));
         }
         return before;
     }
 
     static ProcessModel of(
-            Node process,
-            Map<String, Node> nodes,
+            ProcessNode process,
+            Map<String, ProcessNode> nodes,
             Set<String> publicFacts,
             Optional<Duration> retention,
             boolean exOfficio) {

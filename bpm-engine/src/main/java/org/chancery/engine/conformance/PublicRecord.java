@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * @param caseName the record's only case; empty if it has none or several
  * @param complete whether it contains the transitions rather than only their hash
  */
-record PublicRecord(long leaf, String kind, Instant time, String caseName, boolean complete, List<Step> steps) {
+record PublicRecord(long leaf, String kind, Instant time, String caseName, boolean complete, List<RecordStep> steps) {
 
     /** The supported record versions. They do not differ in anything that the checker reads. */
     private static final Set<Object> VERSIONS = Set.of(2, 3);
@@ -42,18 +42,18 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
     private static final Pattern CASE_NAME = Pattern.compile("(?U)\\p{Graph}{1,200}");
 
     /** Digit limit on each side of the point; above a double's range. Longer numbers could exhaust memory. */
-    private static final int MOST_DIGITS = 400;
+    private static final int MAX_DIGITS = 400;
 
     private static final TypeReference<Map<String, Object>> OBJECT = new TypeReference<>() {};
 
     /** Thrown if a leaf is not a record of a supported version. */
-    static final class Unreadable extends Exception {
+    static final class UnreadableException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final transient Set<String> cases;
 
         /** @param cases the cases it refers to, as far as they can be parsed */
-        private Unreadable(String reason, Throwable cause, Set<String> cases) {
+        private UnreadableException(String reason, Throwable cause, Set<String> cases) {
             super(reason, cause);
             this.cases = cases;
         }
@@ -63,27 +63,27 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
         }
     }
 
-    static PublicRecord read(long leaf, byte[] publicPart) throws Unreadable {
+    static PublicRecord parse(long leaf, byte[] publicPart) throws UnreadableException {
         Map<String, Object> members;
         try {
             members = JSON.readValue(publicPart, OBJECT);
         } catch (IOException e) {
-            throw new Unreadable("not an unambiguous JSON object", e, casesIn(publicPart));
+            throw new UnreadableException("not an unambiguous JSON object", e, casesIn(publicPart));
         }
         if (members == null || members.get("v") == null || !VERSIONS.contains(members.get("v"))) {
-            throw new Unreadable("not a record of version " + VERSIONS, null, cases(members));
+            throw new UnreadableException("not a record of version " + VERSIONS, null, cases(members));
         }
-        return read(leaf, members);
+        return parse(leaf, members);
     }
 
-    private static PublicRecord read(long leaf, Map<String, Object> members) throws Unreadable {
+    private static PublicRecord parse(long leaf, Map<String, Object> members) throws UnreadableException {
         try {
-            numbers(members);
+            validateNumbers(members);
             Instant time = Instant.parse(text(members, "time"));
-            List<Step> steps = new ArrayList<>();
+            List<RecordStep> steps = new ArrayList<>();
             if (members.get("transitions") instanceof List<?> transitions) {
                 for (Object transition : transitions) {
-                    steps.add(step(leaf, steps.size(), time, members, object(transition)));
+                    steps.add(parseStep(leaf, steps.size(), time, members, object(transition)));
                 }
             }
             return new PublicRecord(
@@ -94,19 +94,19 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
                     !members.containsKey("transitionsHash"),
                     List.copyOf(steps));
         } catch (RuntimeException e) { // any member with an unexpected type or format
-            throw new Unreadable("not a valid record", e, cases(members));
+            throw new UnreadableException("not a valid record", e, cases(members));
         }
     }
 
-    private static void numbers(Object value) {
+    private static void validateNumbers(Object value) {
         switch (value) {
-            case Map<?, ?> object -> object.values().forEach(PublicRecord::numbers);
-            case Collection<?> list -> list.forEach(PublicRecord::numbers);
+            case Map<?, ?> object -> object.values().forEach(PublicRecord::validateNumbers);
+            case Collection<?> list -> list.forEach(PublicRecord::validateNumbers);
             case Integer small -> {}
             case Long small -> {}
             case Number number -> {
                 BigDecimal decimal = new BigDecimal(number.toString());
-                if (decimal.precision() > MOST_DIGITS || Math.abs((long) decimal.scale()) > MOST_DIGITS) {
+                if (decimal.precision() > MAX_DIGITS || Math.abs((long) decimal.scale()) > MAX_DIGITS) {
                     throw new ArithmeticException("a number is out of range");
                 }
             }
@@ -130,8 +130,8 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
         Set<String> cases = new LinkedHashSet<>();
         cases.add(text(members, "case"));
         if (members.get("transitions") instanceof List<?> transitions) {
-            transitions.forEach(one -> {
-                if (one instanceof Map<?, ?> transition && transition.get("case") instanceof String name) {
+            transitions.forEach(item -> {
+                if (item instanceof Map<?, ?> transition && transition.get("case") instanceof String name) {
                     cases.add(name);
                 }
             });
@@ -140,34 +140,34 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
         return cases;
     }
 
-    private static Step step(
+    private static RecordStep parseStep(
             long leaf, int number, Instant time, Map<String, Object> record, Map<String, Object> members) {
         Map<String, Object> model = members.containsKey("model") || members.containsKey("process") ? members : record;
         Map<String, Object> actor = object(record.getOrDefault("actor", Map.of()));
-        return new Step(
+        return new RecordStep(
                 leaf,
                 number,
-                at(members, time),
+                stepTime(members, time),
                 time,
                 text(members, "type"),
                 caseName(members.containsKey("case") ? members : record),
                 text(members, "element"),
                 text(members, "instance"),
                 text(members, "scope"),
-                model(model),
+                parseModelRef(model),
                 texts(members.get("flows")),
                 object(members.getOrDefault("facts", Map.of())),
-                actor.isEmpty() ? Optional.empty() : Optional.of(new Step.Who(text(actor, "org"), text(actor, "key"))),
+                actor.isEmpty() ? Optional.empty() : Optional.of(new RecordStep.StepActor(text(actor, "org"), text(actor, "key"))),
                 members);
     }
 
     /** Returns the step's time, capped at the record's time. */
-    private static Instant at(Map<String, Object> members, Instant time) {
+    private static Instant stepTime(Map<String, Object> members, Instant time) {
         Instant at = members.containsKey("at") ? Instant.parse(text(members, "at")) : time;
         return at.isAfter(time) ? time : at;
     }
 
-    private static Optional<ModelRef> model(Map<String, Object> members) {
+    private static Optional<ModelRef> parseModelRef(Map<String, Object> members) {
         return members.get("version") instanceof Number version
                 ? Optional.of(new ModelRef(text(members, "process"), version.longValue(), text(members, "model")))
                 : Optional.empty();

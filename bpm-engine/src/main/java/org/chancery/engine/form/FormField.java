@@ -35,7 +35,7 @@ public record FormField(
         boolean result,
         Optional<String> check,
         Set<String> options,
-        Limits limits,
+        Constraints limits,
         List<FormField> items) {
 
     /** The default subject: the case's applicant. */
@@ -67,7 +67,7 @@ public record FormField(
     }
 
     /** A condition on a choice in the same form, e.g. {@code decision=refuse}. */
-    public record Chosen(String key, String option) {}
+    public record ChoiceCondition(String key, String option) {}
 
     /**
      * Constraints on a value. Lengths are in UTF-16 code units, as in form-js.
@@ -76,9 +76,9 @@ public record FormField(
      * @param requiredIf the choice that makes a value required
      * @param decimals the maximum number of decimal places
      */
-    public record Limits(
+    public record Constraints(
             boolean required,
-            Optional<Chosen> requiredIf,
+            Optional<ChoiceCondition> requiredIf,
             OptionalInt minLength,
             OptionalInt maxLength,
             Optional<Pattern> pattern,
@@ -88,7 +88,7 @@ public record FormField(
 
     /** Creates a read-only public text field for a handler's result that is in no form. */
     public static FormField result(String key) {
-        Limits none = new Limits(
+        Constraints none = new Constraints(
                 false,
                 Optional.empty(),
                 OptionalInt.empty(),
@@ -107,7 +107,7 @@ public record FormField(
     }
 
     /** Returns whether each entry in this list is about a different person. */
-    public boolean isOfPersons() {
+    public boolean isPersonList() {
         return personal && subject.equals(EACH);
     }
 

@@ -31,14 +31,14 @@ public record FormSchema(String id, List<FormField> fields) {
     public static final Set<String> RESERVED = Set.of("applicant", "caseNumber", "organisation");
 
     /** Leaves room for an entry index after the list key. */
-    private static final int LONGEST_LIST_OF_PERSONS = 56;
+    private static final int MAX_PERSON_LIST_KEY_LENGTH = 56;
 
     /** Maximum JSON nesting depth. The UI parses forms with its own, higher limits. */
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
 
     private static final ObjectMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(DEEPEST)
+                            .maxNestingDepth(MAX_DEPTH)
                             .build())
                     .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -51,13 +51,13 @@ public record FormSchema(String id, List<FormField> fields) {
     }
 
     /** Thrown if a schema cannot be used. */
-    public static final class Malformed extends Exception {
+    public static final class MalformedException extends Exception {
 
         private final String code;
         private final String name;
 
         /** @param name the offending key, path or type; empty for the whole form */
-        private Malformed(String code, String name) {
+        private MalformedException(String code, String name) {
             super(code + " '" + name + "'");
             this.code = code;
             this.name = name;
@@ -86,38 +86,38 @@ public record FormSchema(String id, List<FormField> fields) {
                 .findFirst();
     }
 
-    public static FormSchema parse(String schema) throws Malformed {
+    public static FormSchema parse(String schema) throws MalformedException {
         JsonNode root;
         try {
             root = JSON.readTree(schema);
         } catch (JsonProcessingException e) {
-            throw new Malformed("form.malformed", "");
+            throw new MalformedException("form.malformed", "");
         }
         if (!root.isObject()) {
-            throw new Malformed("form.malformed", "");
+            throw new MalformedException("form.malformed", "");
         }
-        if (root.toString().codePoints().anyMatch(FormSchema::isHalfACharacter)) {
-            throw new Malformed("form.half-character", "");
+        if (root.toString().codePoints().anyMatch(FormSchema::isLoneSurrogate)) {
+            throw new MalformedException("form.half-character", "");
         }
         String id = root.path("id").asText("");
         if (id.isEmpty()) {
-            throw new Malformed("form.no-id", "");
+            throw new MalformedException("form.no-id", "");
         }
-        List<FormField> fields = fields(root.path("components"));
+        List<FormField> fields = parseFields(root.path("components"));
         Set<String> keys = new HashSet<>();
         for (FormField field : fields) {
             if (!keys.add(field.key())) {
-                throw new Malformed("form.key-twice", field.key());
+                throw new MalformedException("form.key-twice", field.key());
             }
         }
-        requireChoices(fields);
+        validateRequiredIf(fields);
         return new FormSchema(id, fields);
     }
 
     /** Checks that each requiredIf condition refers to an option of a sibling choice field. */
-    private static void requireChoices(List<FormField> fields) throws Malformed {
+    private static void validateRequiredIf(List<FormField> fields) throws MalformedException {
         for (FormField field : fields) {
-            Optional<FormField.Chosen> condition = field.limits().requiredIf();
+            Optional<FormField.ChoiceCondition> condition = field.limits().requiredIf();
             if (condition.isPresent()
                     && fields.stream()
                             .noneMatch(other -> other.key()
@@ -125,59 +125,59 @@ public record FormSchema(String id, List<FormField> fields) {
                                     && other.kind() == FormField.Kind.CHOICE
                                     && !other.readOnly()
                                     && other.options().contains(condition.get().option()))) {
-                throw new Malformed("form.required-if", field.key());
+                throw new MalformedException("form.required-if", field.key());
             }
-            requireChoices(field.items());
+            validateRequiredIf(field.items());
         }
     }
 
-    private static List<FormField> fields(JsonNode components) throws Malformed {
+    private static List<FormField> parseFields(JsonNode components) throws MalformedException {
         if (!components.isArray() && !components.isMissingNode()) {
-            throw new Malformed("form.components", "");
+            throw new MalformedException("form.components", "");
         }
         List<FormField> fields = new ArrayList<>();
         for (JsonNode component : components) {
             String type = component.path("type").asText();
             if ("group".equals(type)) {
                 if (!component.path("path").asText("").isEmpty()) {
-                    throw new Malformed(
+                    throw new MalformedException(
                             "form.group-path", component.path("path").asText());
                 }
-                fields.addAll(fields(component.path("components")));
+                fields.addAll(parseFields(component.path("components")));
             } else if (!STATIC.contains(type)) {
-                fields.add(field(type, component));
+                fields.add(parseField(type, component));
             }
         }
         return fields;
     }
 
-    private static FormField field(String type, JsonNode component) throws Malformed {
-        FormField.Kind kind = kind(type, component);
+    private static FormField parseField(String type, JsonNode component) throws MalformedException {
+        FormField.Kind kind = parseKind(type, component);
         String key =
                 component.path(kind == FormField.Kind.LIST ? "path" : "key").asText("");
         if (RESERVED.contains(key)) {
-            throw new Malformed("form.key-reserved", key);
+            throw new MalformedException("form.key-reserved", key);
         }
         if (!key.matches("[A-Za-z_][A-Za-z0-9_]{0,63}")) {
-            throw new Malformed("form.key", key);
+            throw new MalformedException("form.key", key);
         }
         JsonNode properties = component.path("properties");
         String privacy = properties.path("privacy").asText("personal"); // default to personal, so that an omission cannot expose data
         if (!privacy.equals("personal") && !privacy.equals("public")) {
-            throw new Malformed("form.privacy-value", key);
+            throw new MalformedException("form.privacy-value", key);
         }
         Optional<String> check = Optional.ofNullable(properties.path("check").textValue());
         if (check.isPresent() && kind != FormField.Kind.TEXT) {
-            throw new Malformed("form.check-of-no-text", key);
+            throw new MalformedException("form.check-of-no-text", key);
         }
         boolean title = properties.path("title").asBoolean(false);
         if (title && privacy.equals("personal")) {
-            throw new Malformed("form.personal-title", key);
+            throw new MalformedException("form.personal-title", key);
         }
-        List<FormField> items = kind == FormField.Kind.LIST ? fields(component.path("components")) : List.of();
-        String subject = subject(key, kind, privacy, properties, items);
+        List<FormField> items = kind == FormField.Kind.LIST ? parseFields(component.path("components")) : List.of();
+        String subject = parseSubject(key, kind, privacy, properties, items);
         if (privacy.equals("public")) {
-            allPublic(items);
+            requireAllPublic(items);
         }
         return new FormField(
                 key,
@@ -190,43 +190,43 @@ public record FormSchema(String id, List<FormField> fields) {
                 title,
                 properties.path("result").asBoolean(false),
                 check,
-                options(component),
-                limits(key, component, requiredIf(key, properties)),
+                parseOptions(component),
+                parseConstraints(key, component, parseRequiredIf(key, properties)),
                 items);
     }
 
-    private static void allPublic(List<FormField> items) throws Malformed {
+    private static void requireAllPublic(List<FormField> items) throws MalformedException {
         for (FormField item : items) {
             if (item.personal()) {
-                throw new Malformed("form.personal-in-public", item.key());
+                throw new MalformedException("form.personal-in-public", item.key());
             }
         }
     }
 
     /** Returns the field's data subject. Inside a list, the list determines it. */
-    private static String subject(
+    private static String parseSubject(
             String key, FormField.Kind kind, String privacy, JsonNode properties, List<FormField> items)
-            throws Malformed {
+            throws MalformedException {
         String subject = properties.path("subject").asText(FormField.APPLICANT);
         if (properties.has("subject") && !privacy.equals("personal")) {
-            throw new Malformed("form.subject-of-public", key);
+            throw new MalformedException("form.subject-of-public", key);
         }
         if (!subject.matches("[A-Za-z][A-Za-z0-9]{0,63}")) {
-            throw new Malformed("form.subject-name", key);
+            throw new MalformedException("form.subject-name", key);
         }
         if (items.stream().anyMatch(item -> !item.subject().equals(FormField.APPLICANT))) {
-            throw new Malformed("form.subject-in-list", key);
+            throw new MalformedException("form.subject-in-list", key);
         }
         if (subject.equals(FormField.EACH) && kind != FormField.Kind.LIST) {
-            throw new Malformed("form.subject-each", key);
+            throw new MalformedException("form.subject-each", key);
         }
-        if (subject.equals(FormField.EACH) && key.length() > LONGEST_LIST_OF_PERSONS) {
-            throw new Malformed("form.list-key", key);
+        if (subject.equals(FormField.EACH) && key.length() > MAX_PERSON_LIST_KEY_LENGTH) {
+            throw new MalformedException("form.list-key", key);
         }
         return subject;
     }
 
-    private static FormField.Kind kind(String type, JsonNode component) throws Malformed {
+    private static FormField.Kind parseKind(String type, JsonNode component) throws MalformedException {
         return switch (type) {
             case "textfield", "textarea" -> FormField.Kind.TEXT;
             case "number" -> FormField.Kind.NUMBER;
@@ -236,11 +236,11 @@ public record FormSchema(String id, List<FormField> fields) {
             case "datetime" ->
                 "date".equals(component.path("subtype").asText("date")) ? FormField.Kind.DATE : FormField.Kind.TIME;
             case "dynamiclist" -> FormField.Kind.LIST;
-            default -> throw new Malformed("form.component-type", type);
+            default -> throw new MalformedException("form.component-type", type);
         };
     }
 
-    private static Set<String> options(JsonNode component) {
+    private static Set<String> parseOptions(JsonNode component) {
         Set<String> options = new LinkedHashSet<>();
         StreamSupport.stream(component.path("values").spliterator(), false)
                 .map(option -> option.path("value").asText())
@@ -248,50 +248,50 @@ public record FormSchema(String id, List<FormField> fields) {
         return options;
     }
 
-    private static Optional<FormField.Chosen> requiredIf(String key, JsonNode properties) throws Malformed {
+    private static Optional<FormField.ChoiceCondition> parseRequiredIf(String key, JsonNode properties) throws MalformedException {
         if (!properties.has("requiredIf")) {
             return Optional.empty();
         }
         String[] sides = properties.path("requiredIf").asText().split("=", -1);
         if (sides.length != 2) {
-            throw new Malformed("form.required-if", key);
+            throw new MalformedException("form.required-if", key);
         }
-        return Optional.of(new FormField.Chosen(sides[0].strip(), sides[1].strip()));
+        return Optional.of(new FormField.ChoiceCondition(sides[0].strip(), sides[1].strip()));
     }
 
-    private static FormField.Limits limits(String key, JsonNode component, Optional<FormField.Chosen> requiredIf)
-            throws Malformed {
+    private static FormField.Constraints parseConstraints(String key, JsonNode component, Optional<FormField.ChoiceCondition> requiredIf)
+            throws MalformedException {
         JsonNode validate = component.path("validate");
         try {
-            return new FormField.Limits(
+            return new FormField.Constraints(
                     validate.path("required").asBoolean(false),
                     requiredIf,
-                    length(validate.path("minLength")),
-                    length(validate.path("maxLength")),
+                    parseLength(validate.path("minLength")),
+                    parseLength(validate.path("maxLength")),
                     Optional.ofNullable(validate.path("pattern").textValue())
                             .filter(pattern -> !pattern.isEmpty())
                             .map(Pattern::compile),
-                    number(validate.path("min")),
-                    number(validate.path("max")),
-                    length(component.path("decimalDigits")));
+                    parseNumber(validate.path("min")),
+                    parseNumber(validate.path("max")),
+                    parseLength(component.path("decimalDigits")));
         } catch (PatternSyntaxException e) {
-            throw new Malformed("form.pattern", key);
+            throw new MalformedException("form.pattern", key);
         } catch (NumberFormatException e) {
-            throw new Malformed("form.bound", key);
+            throw new MalformedException("form.bound", key);
         }
     }
 
-    private static OptionalInt length(JsonNode node) {
+    private static OptionalInt parseLength(JsonNode node) {
         return node.asText("").isEmpty()
                 ? OptionalInt.empty()
                 : OptionalInt.of(Integer.parseUnsignedInt(node.asText()));
     }
 
-    private static boolean isHalfACharacter(int c) {
+    private static boolean isLoneSurrogate(int c) {
         return c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE;
     }
 
-    private static Optional<BigDecimal> number(JsonNode node) {
+    private static Optional<BigDecimal> parseNumber(JsonNode node) {
         return node.asText("").isEmpty() ? Optional.empty() : Optional.of(new BigDecimal(node.asText()));
     }
 }

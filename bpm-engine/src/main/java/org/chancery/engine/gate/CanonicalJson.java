@@ -19,57 +19,57 @@ final class CanonicalJson {
 
     static byte[] write(Object value) {
         CanonicalJson json = new CanonicalJson();
-        json.value(value);
+        json.writeValue(value);
         return json.out.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private void value(Object value) {
+    private void writeValue(Object value) {
         switch (value) {
             case null -> out.append("null");
             case Boolean bool -> out.append(bool);
-            case Double number -> number(number);
-            case Float number -> number(number);
-            case Number number -> integer(number.longValue());
-            case Map<?, ?> map -> object(map);
-            case Collection<?> list -> array(list);
-            default -> text(value.toString());
+            case Double number -> writeDouble(number);
+            case Float number -> writeDouble(number);
+            case Number number -> writeInteger(number.longValue());
+            case Map<?, ?> map -> writeObject(map);
+            case Collection<?> list -> writeArray(list);
+            default -> writeString(value.toString());
         }
     }
 
     /** Java compares strings by UTF-16 code units, as RFC 8785 §3.2.3 requires. */
-    private void object(Map<?, ?> map) {
+    private void writeObject(Map<?, ?> map) {
         TreeMap<String, Object> sorted = new TreeMap<>();
         map.forEach((key, member) -> sorted.put(key.toString(), member));
-        char before = '{';
+        char separator = '{';
         for (Map.Entry<String, Object> member : sorted.entrySet()) {
-            out.append(before);
-            text(member.getKey());
+            out.append(separator);
+            writeString(member.getKey());
             out.append(':');
-            value(member.getValue());
-            before = ',';
+            writeValue(member.getValue());
+            separator = ',';
         }
-        out.append(before == '{' ? "{}" : "}");
+        out.append(separator == '{' ? "{}" : "}");
     }
 
-    private void array(Collection<?> list) {
-        char before = '[';
+    private void writeArray(Collection<?> list) {
+        char separator = '[';
         for (Object element : list) {
-            out.append(before);
-            value(element);
-            before = ',';
+            out.append(separator);
+            writeValue(element);
+            separator = ',';
         }
-        out.append(before == '[' ? "[]" : "]");
+        out.append(separator == '[' ? "[]" : "]");
     }
 
-    private void integer(long number) {
+    private void writeInteger(long number) {
         if (number >= -MAX_EXACT && number <= MAX_EXACT) {
             out.append(number);
         } else {
-            text(Long.toString(number));
+            writeString(Long.toString(number));
         }
     }
 
-    private void number(double number) {
+    private void writeDouble(double number) {
         try {
             out.append(NumberToJSON.serializeNumber(number));
         } catch (IOException e) {
@@ -77,7 +77,7 @@ final class CanonicalJson {
         }
     }
 
-    private void text(String text) {
+    private void writeString(String text) {
         out.append('"');
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

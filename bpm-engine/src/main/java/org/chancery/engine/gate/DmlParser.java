@@ -22,51 +22,51 @@ import net.sf.jsqlparser.statement.select.Limit;
 import net.sf.jsqlparser.statement.select.Values;
 import net.sf.jsqlparser.statement.update.Update;
 import net.sf.jsqlparser.statement.update.UpdateSet;
-import org.chancery.engine.image.Schema;
-import org.chancery.engine.image.Table;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.TableDefinition;
 
 /** Analyses a parsed DML statement to determine its table, columns and keys. */
 final class DmlParser {
 
-    private final Schema schema;
+    private final GatedSchema schema;
     private final String sql;
 
-    DmlParser(Schema schema, String sql) {
+    DmlParser(GatedSchema schema, String sql) {
         this.schema = schema;
         this.sql = sql;
     }
 
-    SqlShape insert(Insert insert) throws SQLException {
-        Table table = table(insert.getTable());
+    ParsedSql parseInsert(Insert insert) throws SQLException {
+        TableDefinition table = requireTable(insert.getTable());
         if (!(insert.getSelect() instanceof Values values) || insert.getColumns() == null) {
-            throw refused(sql, "an insert must list its columns and use values, not a query");
+            throw unsupported(sql, "an insert must list its columns and use values, not a query");
         }
         if (insert.getConflictAction() != null || insert.getDuplicateUpdateSets() != null) {
-            throw refused(sql, "an insert that may turn into an update is not allowed");
+            throw unsupported(sql, "an insert that may turn into an update is not allowed");
         }
         List<? extends Expression> row = row(values.getExpressions());
         if (row.size() != insert.getColumns().size()) {
-            throw refused(sql, "an insert must add one row with one value for each column");
+            throw unsupported(sql, "an insert must add one row with one value for each column");
         }
         int[] columns = new int[row.size()];
-        List<Operand> operands = new ArrayList<>();
+        List<SqlOperand> operands = new ArrayList<>();
         for (int i = 0; i < columns.length; i++) {
-            columns[i] = column(table, insert.getColumns().get(i));
+            columns[i] = requireColumn(table, insert.getColumns().get(i));
             operands.add(operand(row.get(i)));
         }
-        List<Operand> key = new ArrayList<>();
+        List<SqlOperand> key = new ArrayList<>();
         for (int keyColumn : table.key()) {
-            int at = indexOf(columns, keyColumn);
-            if (at < 0 || operands.get(at) instanceof Operand.Computed) {
-                throw refused(sql, "an insert must give the primary key as values");
+            int index = indexOf(columns, keyColumn);
+            if (index < 0 || operands.get(index) instanceof SqlOperand.Computed) {
+                throw unsupported(sql, "an insert must give the primary key as values");
             }
-            key.add(operands.get(at));
+            key.add(operands.get(index));
         }
-        return new SqlShape.Insert(table, columns, List.copyOf(operands), key, readBack(table, columns, operands));
+        return new ParsedSql.Insert(table, columns, List.copyOf(operands), key, needsReadBack(table, columns, operands));
     }
 
-    private static boolean readBack(Table table, int[] columns, List<Operand> operands) {
-        if (operands.stream().anyMatch(Operand.Computed.class::isInstance)) {
+    private static boolean needsReadBack(TableDefinition table, int[] columns, List<SqlOperand> operands) {
+        if (operands.stream().anyMatch(SqlOperand.Computed.class::isInstance)) {
             return true;
         }
         for (int i = 0; i < table.columns().size(); i++) {
@@ -77,77 +77,77 @@ final class DmlParser {
         return false;
     }
 
-    SqlShape update(Update update) throws SQLException {
-        Table table = table(update.getTable());
+    ParsedSql parseUpdate(Update update) throws SQLException {
+        TableDefinition table = requireTable(update.getTable());
         if (update.getFromItem() != null || notEmpty(update.getJoins()) || notEmpty(update.getStartJoins())) {
-            throw refused(sql, "an update must use only one table");
+            throw unsupported(sql, "an update must use only one table");
         }
         List<Integer> columns = new ArrayList<>();
-        List<Operand> operands = new ArrayList<>();
+        List<SqlOperand> operands = new ArrayList<>();
         for (UpdateSet set : update.getUpdateSets()) {
             if (set.getColumns().size() != 1 || set.getValues().size() != 1) {
-                throw refused(sql, "an update must set one column at a time");
+                throw unsupported(sql, "an update must set one column at a time");
             }
-            int column = column(table, set.getColumns().get(0));
+            int column = requireColumn(table, set.getColumns().get(0));
             if (table.key().contains(column)) {
-                throw refused(sql, "an update must not change the primary key");
+                throw unsupported(sql, "an update must not change the primary key");
             }
             columns.add(column);
             operands.add(operand(set.getValues().get(0)));
         }
         int[] columnArray = columns.stream().mapToInt(Integer::intValue).toArray();
-        Optional<List<Operand>> key = key(table, update.getWhere());
+        Optional<List<SqlOperand>> key = keyOperands(table, update.getWhere());
         if (key.isPresent() && update.getLimit() == null) {
-            return new SqlShape.KeyedUpdate(table, columnArray, operands, key.get());
+            return new ParsedSql.KeyedUpdate(table, columnArray, operands, key.get());
         }
         String sets = String.join(
                 ", ", update.getUpdateSets().stream().map(UpdateSet::toString).toList());
-        int setParameters = count(sets);
-        return new SqlShape.PredicateUpdate(
+        int setParameters = countParameters(sets);
+        return new ParsedSql.PredicateUpdate(
                 table,
                 columnArray,
                 operands,
                 selectKeys(table, update.getTable(), update.getWhere(), update.getLimit(), setParameters),
                 "UPDATE " + update.getTable() + " SET " + sets + " WHERE " + table.keyPredicate(),
                 setParameters,
-                count(sql));
+                countParameters(sql));
     }
 
-    SqlShape delete(Delete delete) throws SQLException {
-        Table table = table(delete.getTable());
+    ParsedSql parseDelete(Delete delete) throws SQLException {
+        TableDefinition table = requireTable(delete.getTable());
         if (notEmpty(delete.getJoins()) || notEmpty(delete.getUsingFromItemList()) || notEmpty(delete.getTables())) {
-            throw refused(sql, "a delete must use only one table");
+            throw unsupported(sql, "a delete must use only one table");
         }
-        Optional<List<Operand>> key = key(table, delete.getWhere());
+        Optional<List<SqlOperand>> key = keyOperands(table, delete.getWhere());
         if (key.isPresent() && delete.getLimit() == null) {
-            return new SqlShape.KeyedDelete(table, key.get());
+            return new ParsedSql.KeyedDelete(table, key.get());
         }
-        return new SqlShape.PredicateDelete(
+        return new ParsedSql.PredicateDelete(
                 table,
                 selectKeys(table, delete.getTable(), delete.getWhere(), delete.getLimit(), 0),
                 "DELETE FROM " + table.name() + " WHERE " + table.keyPredicate(),
-                count(sql));
+                countParameters(sql));
     }
 
     private String selectKeys(
-            Table table, net.sf.jsqlparser.schema.Table named, Expression where, Limit limit, int before)
+            TableDefinition table, net.sf.jsqlparser.schema.Table tableRef, Expression where, Limit limit, int before)
             throws SQLException {
-        String select = "SELECT " + table.keyColumns() + " FROM " + named + (where == null ? "" : " WHERE " + where)
+        String select = "SELECT " + table.keyColumns() + " FROM " + tableRef + (where == null ? "" : " WHERE " + where)
                 + (limit == null ? "" : limit) + " FOR UPDATE";
-        if (count(select) + before != count(sql)) {
-            throw refused(sql, "its parameters cannot be mapped to its clauses");
+        if (countParameters(select) + before != countParameters(sql)) {
+            throw unsupported(sql, "its parameters cannot be mapped to its clauses");
         }
         return select;
     }
 
     /** Returns the key's values if the predicate is a conjunction that fixes every key column. */
-    private static Optional<List<Operand>> key(Table table, Expression where) {
+    private static Optional<List<SqlOperand>> keyOperands(TableDefinition table, Expression where) {
         List<Expression> conjuncts = new ArrayList<>();
-        conjuncts(where, conjuncts);
-        List<Operand> key = new ArrayList<>();
+        collectConjuncts(where, conjuncts);
+        List<SqlOperand> key = new ArrayList<>();
         for (int keyColumn : table.key()) {
-            Optional<Operand> fixed = conjuncts.stream()
-                    .flatMap(c -> fixed(table, keyColumn, c).stream())
+            Optional<SqlOperand> fixed = conjuncts.stream()
+                    .flatMap(c -> equalityOperand(table, keyColumn, c).stream())
                     .findFirst();
             if (fixed.isEmpty()) {
                 return Optional.empty();
@@ -157,35 +157,35 @@ final class DmlParser {
         return Optional.of(key);
     }
 
-    private static void conjuncts(Expression expression, List<Expression> into) {
+    private static void collectConjuncts(Expression expression, List<Expression> into) {
         if (expression instanceof AndExpression and) {
-            conjuncts(and.getLeftExpression(), into);
-            conjuncts(and.getRightExpression(), into);
+            collectConjuncts(and.getLeftExpression(), into);
+            collectConjuncts(and.getRightExpression(), into);
         } else if (expression instanceof ParenthesedExpressionList<?> list && list.size() == 1) {
-            conjuncts(list.get(0), into);
+            collectConjuncts(list.get(0), into);
         } else if (expression != null) {
             into.add(expression);
         }
     }
 
-    private static Optional<Operand> fixed(Table table, int keyColumn, Expression condition) {
+    private static Optional<SqlOperand> equalityOperand(TableDefinition table, int keyColumn, Expression condition) {
         if (condition instanceof EqualsTo equals
                 && equals.getLeftExpression() instanceof Column column
-                && table.indexOf(plain(column.getColumnName())) == keyColumn) {
-            Operand operand = operand(equals.getRightExpression());
-            return operand instanceof Operand.Computed ? Optional.empty() : Optional.of(operand);
+                && table.indexOf(unquote(column.getColumnName())) == keyColumn) {
+            SqlOperand operand = operand(equals.getRightExpression());
+            return operand instanceof SqlOperand.Computed ? Optional.empty() : Optional.of(operand);
         }
         return Optional.empty();
     }
 
-    private static Operand operand(Expression expression) {
+    private static SqlOperand operand(Expression expression) {
         return switch (expression) {
-            case JdbcParameter parameter -> new Operand.Parameter(parameter.getIndex());
-            case LongValue number -> new Operand.Constant(number.getValue());
-            case StringValue text -> new Operand.Constant(text.getNotExcapedValue());
-            case NullValue none -> new Operand.Constant(null);
-            case BooleanValue bool -> new Operand.Constant(bool.getValue());
-            default -> new Operand.Computed();
+            case JdbcParameter parameter -> new SqlOperand.Parameter(parameter.getIndex());
+            case LongValue number -> new SqlOperand.Constant(number.getValue());
+            case StringValue text -> new SqlOperand.Constant(text.getNotExcapedValue());
+            case NullValue none -> new SqlOperand.Constant(null);
+            case BooleanValue bool -> new SqlOperand.Constant(bool.getValue());
+            default -> new SqlOperand.Computed();
         };
     }
 
@@ -193,21 +193,21 @@ final class DmlParser {
         return values.size() == 1 && values.get(0) instanceof ExpressionList<?> inner ? inner : values;
     }
 
-    private Table table(net.sf.jsqlparser.schema.Table named) throws SQLException {
-        String name = plain(named.getName());
-        return schema.find(name).orElseThrow(() -> refused(sql, "the table " + name + " is not gated"));
+    private TableDefinition requireTable(net.sf.jsqlparser.schema.Table tableRef) throws SQLException {
+        String name = unquote(tableRef.getName());
+        return schema.find(name).orElseThrow(() -> unsupported(sql, "the table " + name + " is not gated"));
     }
 
-    private int column(Table table, Column column) throws SQLException {
-        int index = table.indexOf(plain(column.getColumnName()));
+    private int requireColumn(TableDefinition table, Column column) throws SQLException {
+        int index = table.indexOf(unquote(column.getColumnName()));
         if (index < 0) {
-            throw refused(sql, "the table " + table.name() + " has no column " + column.getColumnName());
+            throw unsupported(sql, "the table " + table.name() + " has no column " + column.getColumnName());
         }
         return index;
     }
 
     /** Counts a statement's parameters: the question marks outside quotes. */
-    private static int count(String text) {
+    private static int countParameters(String text) {
         int count = 0;
         char quote = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -236,11 +236,11 @@ final class DmlParser {
         return list != null && !list.isEmpty();
     }
 
-    private static String plain(String name) {
+    private static String unquote(String name) {
         return name.replace("\"", "");
     }
 
-    static SQLException refused(String sql, String why) {
-        return new SQLFeatureNotSupportedException("The commit gate rejects this statement because " + why + ": " + sql);
+    static SQLException unsupported(String sql, String reason) {
+        return new SQLFeatureNotSupportedException("The commit gate rejects this statement because " + reason + ": " + sql);
     }
 }

@@ -3,7 +3,7 @@ package org.chancery.engine.gate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.image.RowImage;
+import org.chancery.engine.rowimage.RowImage;
 
 /**
  * The changes made so far by one database transaction. Obtain it from a gated connection with
@@ -11,38 +11,38 @@ import org.chancery.engine.image.RowImage;
  */
 public final class GateTransaction {
 
-    private static final long NOT_BEGUN = -1;
+    private static final long NOT_STARTED = -1;
 
     private final List<RowImage> images = new ArrayList<>();
-    private final List<Transition> transitions = new ArrayList<>();
-    private long epoch = NOT_BEGUN;
-    private long waited;
+    private final List<BusinessTransition> transitions = new ArrayList<>();
+    private long epoch = NOT_STARTED;
+    private long quorumNanos;
 
     /** Adds a business transition to the record of this transaction. */
-    public void annotate(Transition transition) {
+    public void annotate(BusinessTransition transition) {
         transitions.add(transition);
     }
 
     /** Returns the most recent transition. */
-    Optional<Transition> last() {
+    Optional<BusinessTransition> lastTransition() {
         return transitions.isEmpty() ? Optional.empty() : Optional.of(transitions.getLast());
     }
 
     /** Captures the epoch of this transaction's reads and writes at its first statement. */
     void begin(long current) {
-        if (epoch == NOT_BEGUN) {
+        if (epoch == NOT_STARTED) {
             epoch = current;
         }
     }
 
     /** Sets the time until its record was committed by a quorum or rejected. */
-    void waited(long nanos) {
-        waited = nanos;
+    void setQuorumNanos(long nanos) {
+        quorumNanos = nanos;
     }
 
     /** Returns the quorum wait in nanoseconds; 0 if no record was proposed. */
-    long waited() {
-        return waited;
+    long quorumNanos() {
+        return quorumNanos;
     }
 
     long epoch() {
@@ -53,7 +53,7 @@ public final class GateTransaction {
         return images;
     }
 
-    List<Transition> transitions() {
+    List<BusinessTransition> transitions() {
         return transitions;
     }
 
@@ -64,7 +64,7 @@ public final class GateTransaction {
     void clear() {
         images.clear();
         transitions.clear();
-        epoch = NOT_BEGUN;
-        waited = 0;
+        epoch = NOT_STARTED;
+        quorumNanos = 0;
     }
 }

@@ -19,20 +19,20 @@ import java.util.Optional;
  */
 final class GatedConnection implements InvocationHandler {
 
-    private final Connection real;
-    private final Gate gate;
+    private final Connection delegate;
+    private final CommitGate gate;
     private final GateTransaction transaction = new GateTransaction();
     private Connection self;
     private boolean autoCommit = true;
-    private boolean broken;
+    private boolean rollbackOnly;
 
-    private GatedConnection(Connection real, Gate gate) {
-        this.real = real;
+    private GatedConnection(Connection delegate, CommitGate gate) {
+        this.delegate = delegate;
         this.gate = gate;
     }
 
-    static Connection wrap(Connection real, Gate gate) {
-        GatedConnection handler = new GatedConnection(real, gate);
+    static Connection wrap(Connection delegate, CommitGate gate) {
+        GatedConnection handler = new GatedConnection(delegate, gate);
         handler.self = (Connection) Proxy.newProxyInstance(
                 GatedConnection.class.getClassLoader(), new Class<?>[] {Connection.class}, handler);
         return handler.self;
@@ -46,12 +46,12 @@ final class GatedConnection implements InvocationHandler {
                 return prepare(method, args);
             case "createStatement":
                 requireReadOnly(method, args);
-                return statement((Statement) pass(method, args));
+                return wrapStatement((Statement) invokeDelegate(method, args));
             case "commit":
                 commit();
                 return null;
             case "rollback":
-                refuseIf(args != null, "savepoints");
+                rejectIf(args != null, "savepoints");
                 rollback();
                 return null;
             case "getAutoCommit":
@@ -67,7 +67,7 @@ final class GatedConnection implements InvocationHandler {
             case "isWrapperFor":
                 return args[0] == GateTransaction.class;
             case "getMetaData":
-                return metaData((DatabaseMetaData) pass(method, args));
+                return wrapMetaData((DatabaseMetaData) invokeDelegate(method, args));
             case "prepareCall", "setSavepoint", "releaseSavepoint":
                 throw new SQLFeatureNotSupportedException("The gate does not support " + method.getName());
             case "equals":
@@ -75,20 +75,20 @@ final class GatedConnection implements InvocationHandler {
             case "hashCode":
                 return System.identityHashCode(proxy);
             case "toString":
-                return "gated " + real;
+                return "gated " + delegate;
             default:
-                return pass(method, args);
+                return invokeDelegate(method, args);
         }
     }
 
     private PreparedStatement prepare(Method method, Object[] args) throws Throwable {
-        SqlShape shape = gate.shapes().of((String) args[0]);
+        ParsedSql shape = gate.parsedSql().get((String) args[0]);
         begin();
-        if (shape instanceof SqlShape.Read) {
-            return WatchedRead.wrap((PreparedStatement) pass(method, args), this);
+        if (shape instanceof ParsedSql.Read) {
+            return GatedReadStatement.wrap((PreparedStatement) invokeDelegate(method, args), this);
         }
         gate.requireOpen();
-        return GatedStatement.wrap(real.prepareStatement((String) args[0]), shape, this);
+        return GatedStatement.wrap(delegate.prepareStatement((String) args[0]), shape, this);
     }
 
     /** Rejects updatable result sets, which would bypass the gate. */
@@ -96,26 +96,26 @@ final class GatedConnection implements InvocationHandler {
         Class<?>[] types = method.getParameterTypes();
         int concurrency = types.length > 0 && types[0] == String.class ? 2 : 1;
         boolean updatable = types.length > concurrency && !args[concurrency].equals(ResultSet.CONCUR_READ_ONLY);
-        refuseIf(updatable, "updatable result sets");
+        rejectIf(updatable, "updatable result sets");
     }
 
     /** Wraps a statement without parameters, so that writes run as prepared statements. */
-    private Statement statement(Statement plain) {
+    private Statement wrapStatement(Statement plain) {
         return (Statement) Proxy.newProxyInstance(
                 GatedConnection.class.getClassLoader(),
                 new Class<?>[] {Statement.class},
-                new PlainStatement(plain, this, gate.shapes()));
+                new GatedPlainStatement(plain, this, gate.parsedSql()));
     }
 
     /** Wraps the metadata so that it does not expose the underlying connection. */
-    private DatabaseMetaData metaData(DatabaseMetaData plain) {
+    private DatabaseMetaData wrapMetaData(DatabaseMetaData plain) {
         return (DatabaseMetaData) Proxy.newProxyInstance(
                 GatedConnection.class.getClassLoader(),
                 new Class<?>[] {DatabaseMetaData.class},
                 (proxy, method, args) -> switch (method.getName()) {
                     case "getConnection" -> self;
                     case "unwrap" -> throw new SQLException("the gate cannot be bypassed");
-                    default -> ReadRows.wrap(call(plain, method, args), Optional.empty());
+                    default -> ReadOnlyResultSet.wrap(call(plain, method, args), Optional.empty());
                 });
     }
 
@@ -127,12 +127,12 @@ final class GatedConnection implements InvocationHandler {
         transaction.begin(gate.epoch());
     }
 
-    StatementRunner runner() {
-        return new StatementRunner(real, transaction.images());
+    RowImageCollector runner() {
+        return new RowImageCollector(delegate, transaction.images());
     }
 
     /** Called after each write. Commits it in autocommit mode. */
-    void statementDone() throws SQLException {
+    void onStatementCompleted() throws SQLException {
         if (autoCommit) {
             commit();
         }
@@ -142,19 +142,19 @@ final class GatedConnection implements InvocationHandler {
      * Marks the transaction as rollback-only, in case the caller swallows the exception. A failure may undo earlier
      * statements too: H2 rolls back on a deadlock, PostgreSQL on any error.
      */
-    void statementFailed() throws SQLException {
-        broken = true;
+    void onStatementFailed() throws SQLException {
+        rollbackOnly = true;
         if (autoCommit) {
             rollback();
         }
     }
 
     private void commit() throws SQLException {
-        if (broken) {
+        if (rollbackOnly) {
             throw new SQLException("A statement failed; this transaction can only be rolled back");
         }
         try {
-            gate.commit(real, transaction);
+            gate.commit(delegate, transaction);
         } finally {
             transaction.clear();
         }
@@ -162,8 +162,8 @@ final class GatedConnection implements InvocationHandler {
 
     private void rollback() throws SQLException {
         transaction.clear();
-        broken = false;
-        real.rollback();
+        rollbackOnly = false;
+        delegate.rollback();
     }
 
     /**
@@ -171,7 +171,7 @@ final class GatedConnection implements InvocationHandler {
      * enables autocommit when it releases a connection, even after a failure in what it considered a read.
      */
     private void setAutoCommit(boolean on) throws SQLException {
-        if (on && !autoCommit && (broken || transaction.hasChanges())) {
+        if (on && !autoCommit && (rollbackOnly || transaction.hasChanges())) {
             rollback();
         }
         autoCommit = on;
@@ -179,26 +179,26 @@ final class GatedConnection implements InvocationHandler {
 
     private void close() throws SQLException {
         try {
-            if (!real.isClosed() && (broken || transaction.hasChanges())) {
+            if (!delegate.isClosed() && (rollbackOnly || transaction.hasChanges())) {
                 rollback();
             }
         } finally {
-            real.close();
+            delegate.close();
         }
     }
 
     private Object unwrap(Class<?> type) throws SQLException {
-        refuseIf(type != GateTransaction.class, "unwrapping");
+        rejectIf(type != GateTransaction.class, "unwrapping");
         return transaction;
     }
 
-    private Object pass(Method method, Object[] args) throws Throwable {
-        return call(real, method, args);
+    private Object invokeDelegate(Method method, Object[] args) throws Throwable {
+        return call(delegate, method, args);
     }
 
-    private static void refuseIf(boolean asked, String what) throws SQLException {
-        if (asked) {
-            throw new SQLFeatureNotSupportedException("The gate does not support " + what);
+    private static void rejectIf(boolean condition, String feature) throws SQLException {
+        if (condition) {
+            throw new SQLFeatureNotSupportedException("The gate does not support " + feature);
         }
     }
 

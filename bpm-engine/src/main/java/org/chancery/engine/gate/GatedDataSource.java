@@ -14,15 +14,15 @@ import javax.sql.DataSource;
 public final class GatedDataSource implements DataSource {
 
     private final DataSource pool;
-    private final Gate gate;
+    private final CommitGate gate;
 
-    public GatedDataSource(DataSource pool, Gate gate) {
+    public GatedDataSource(DataSource pool, CommitGate gate) {
         this.pool = pool;
         this.gate = gate;
     }
 
     /** Returns the gate, for callers that need to know which leaves the database has applied. */
-    public Gate gate() {
+    public CommitGate gate() {
         return gate;
     }
 

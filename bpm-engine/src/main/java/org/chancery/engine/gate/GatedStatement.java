@@ -20,26 +20,26 @@ final class GatedStatement implements InvocationHandler {
 
     private static final int NANOS_PER_MICRO = 1000;
 
-    private final PreparedStatement real;
-    private final SqlShape shape;
+    private final PreparedStatement delegate;
+    private final ParsedSql shape;
     private final boolean byKey;
     private final GatedConnection connection;
-    private final Parameters parameters = new Parameters();
-    private final List<Parameters> batch = new ArrayList<>();
+    private final BoundParameters parameters = new BoundParameters();
+    private final List<BoundParameters> batch = new ArrayList<>();
     private int count = -1;
 
-    private GatedStatement(PreparedStatement real, SqlShape shape, GatedConnection connection) {
-        this.real = real;
+    private GatedStatement(PreparedStatement delegate, ParsedSql shape, GatedConnection connection) {
+        this.delegate = delegate;
         this.shape = shape;
         this.connection = connection;
-        this.byKey = !(shape instanceof SqlShape.PredicateUpdate) && !(shape instanceof SqlShape.PredicateDelete);
+        this.byKey = !(shape instanceof ParsedSql.PredicateUpdate) && !(shape instanceof ParsedSql.PredicateDelete);
     }
 
-    static PreparedStatement wrap(PreparedStatement real, SqlShape shape, GatedConnection connection) {
+    static PreparedStatement wrap(PreparedStatement delegate, ParsedSql shape, GatedConnection connection) {
         return (PreparedStatement) Proxy.newProxyInstance(
                 GatedStatement.class.getClassLoader(),
                 new Class<?>[] {PreparedStatement.class},
-                new GatedStatement(real, shape, connection));
+                new GatedStatement(delegate, shape, connection));
     }
 
     @Override
@@ -51,14 +51,14 @@ final class GatedStatement implements InvocationHandler {
         }
         switch (name) {
             case "execute":
-                refuseText(args);
+                rejectSqlArgument(args);
                 update();
                 return false;
             case "executeUpdate":
-                refuseText(args);
+                rejectSqlArgument(args);
                 return update();
             case "executeLargeUpdate":
-                refuseText(args);
+                rejectSqlArgument(args);
                 return (long) update();
             case "getUpdateCount":
                 return takeCount();
@@ -66,19 +66,19 @@ final class GatedStatement implements InvocationHandler {
                 count = -1;
                 return false;
             case "addBatch":
-                refuseText(args);
+                rejectSqlArgument(args);
                 batch.add(parameters.copy());
-                return byKey ? GatedConnection.call(real, method, args) : null;
+                return byKey ? GatedConnection.call(delegate, method, args) : null;
             case "executeBatch":
                 return updateBatch();
             case "executeLargeBatch":
                 return Arrays.stream(updateBatch()).asLongStream().toArray();
             case "clearBatch":
                 batch.clear();
-                return GatedConnection.call(real, method, args);
+                return GatedConnection.call(delegate, method, args);
             case "clearParameters":
                 parameters.clear();
-                return GatedConnection.call(real, method, args);
+                return GatedConnection.call(delegate, method, args);
             case "executeQuery", "getResultSet", "getGeneratedKeys":
                 throw new SQLFeatureNotSupportedException("The gate does not support result sets from write statements");
             case "getConnection":
@@ -86,22 +86,22 @@ final class GatedStatement implements InvocationHandler {
             case "unwrap":
                 throw new SQLException("the gate cannot be bypassed");
             default:
-                return GatedConnection.call(real, method, args);
+                return GatedConnection.call(delegate, method, args);
         }
     }
 
     /** Binds a parameter. Streams are buffered here, because they can be read only once. */
     private void set(int index, Method method, Object[] args) throws Throwable {
         switch (args[1]) {
-            case InputStream stream -> setBytes(index, bytes(stream));
-            case Reader reader -> setString(index, text(reader));
+            case InputStream stream -> setBytes(index, readBytes(stream));
+            case Reader reader -> setString(index, readText(reader));
             case byte[] bytes -> setBytes(index, bytes);
             case String text when method.getName().equals("setString") -> setString(index, text);
             case Timestamp timestamp when args.length == 2 -> setTimestamp(index, timestamp);
             case Object value
             when method.getName().equals("setNull") -> {
                 parameters.set(index, null);
-                GatedConnection.call(real, method, args);
+                GatedConnection.call(delegate, method, args);
             }
             case null, default -> setOther(index, method, args);
         }
@@ -125,15 +125,15 @@ final class GatedStatement implements InvocationHandler {
                 if (args.length > 2 && method.getName().equals("setTimestamp")) {
                     throw new SQLFeatureNotSupportedException("The gate stores timestamps in UTC and does not accept a calendar");
                 }
-                parameters.set(index, args[1] instanceof String text ? StorableText.require(text) : args[1]);
-                GatedConnection.call(real, method, args);
+                parameters.set(index, args[1] instanceof String text ? StorableTextValidator.require(text) : args[1]);
+                GatedConnection.call(delegate, method, args);
             }
             case "setBinaryStream", "setBlob", "setAsciiStream", "setCharacterStream", "setClob" -> {
                 if (args[1] != null) {
                     throw new SQLFeatureNotSupportedException("The gate does not support " + method.getName());
                 }
                 parameters.set(index, null);
-                GatedConnection.call(real, method, args);
+                GatedConnection.call(delegate, method, args);
             }
             default -> throw new SQLFeatureNotSupportedException("The gate does not support " + method.getName());
         }
@@ -141,12 +141,12 @@ final class GatedStatement implements InvocationHandler {
 
     private void setBytes(int index, byte[] bytes) throws SQLException {
         parameters.set(index, bytes.clone());
-        real.setBytes(index, bytes);
+        delegate.setBytes(index, bytes);
     }
 
     private void setString(int index, String text) throws SQLException {
-        parameters.set(index, StorableText.require(text));
-        real.setString(index, text);
+        parameters.set(index, StorableTextValidator.require(text));
+        delegate.setString(index, text);
     }
 
     /** Truncates to microseconds, because databases round finer values differently. */
@@ -157,7 +157,7 @@ final class GatedStatement implements InvocationHandler {
             micros.setNanos(timestamp.getNanos() / NANOS_PER_MICRO * NANOS_PER_MICRO);
         }
         parameters.set(index, micros);
-        real.setTimestamp(index, micros);
+        delegate.setTimestamp(index, micros);
     }
 
     private int update() throws SQLException {
@@ -165,19 +165,19 @@ final class GatedStatement implements InvocationHandler {
         count = 0;
         try {
             if (byKey) {
-                count = real.executeUpdate();
+                count = delegate.executeUpdate();
                 if (count > 0) {
-                    connection.runner().ran(shape, parameters);
+                    connection.runner().captureKeyed(shape, parameters);
                 }
             } else {
-                count = connection.runner().run(shape, parameters);
+                count = connection.runner().executeByPredicate(shape, parameters);
             }
         } catch (SQLException | RuntimeException e) {
-            connection.statementFailed();
+            connection.onStatementFailed();
             throw e;
         }
         int changed = count;
-        connection.statementDone();
+        connection.onStatementCompleted();
         return changed;
     }
 
@@ -187,24 +187,24 @@ final class GatedStatement implements InvocationHandler {
         try {
             counts = byKey ? batchByKey() : batchByPredicate();
         } catch (SQLException | RuntimeException e) {
-            connection.statementFailed();
+            connection.onStatementFailed();
             throw e;
         } finally {
             batch.clear();
         }
-        connection.statementDone();
+        connection.onStatementCompleted();
         return counts;
     }
 
     private int[] batchByKey() throws SQLException {
-        int[] counts = real.executeBatch();
-        StatementRunner runner = connection.runner();
+        int[] counts = delegate.executeBatch();
+        RowImageCollector runner = connection.runner();
         for (int i = 0; i < counts.length; i++) {
             if (counts[i] < 0) {
                 throw new SQLException("The database did not report an update count for a batched statement");
             }
             if (counts[i] > 0) {
-                runner.ran(shape, batch.get(i));
+                runner.captureKeyed(shape, batch.get(i));
             }
         }
         return counts;
@@ -213,7 +213,7 @@ final class GatedStatement implements InvocationHandler {
     private int[] batchByPredicate() throws SQLException {
         int[] counts = new int[batch.size()];
         for (int i = 0; i < counts.length; i++) {
-            counts[i] = connection.runner().run(shape, batch.get(i));
+            counts[i] = connection.runner().executeByPredicate(shape, batch.get(i));
         }
         return counts;
     }
@@ -224,13 +224,13 @@ final class GatedStatement implements InvocationHandler {
         return taken;
     }
 
-    private static void refuseText(Object[] args) throws SQLException {
+    private static void rejectSqlArgument(Object[] args) throws SQLException {
         if (args != null && args.length > 0) {
             throw new SQLException("a prepared statement does not accept an SQL argument");
         }
     }
 
-    private static byte[] bytes(InputStream stream) throws SQLException {
+    private static byte[] readBytes(InputStream stream) throws SQLException {
         try {
             return stream.readAllBytes();
         } catch (IOException e) {
@@ -238,7 +238,7 @@ final class GatedStatement implements InvocationHandler {
         }
     }
 
-    private static String text(Reader reader) throws SQLException {
+    private static String readText(Reader reader) throws SQLException {
         try {
             StringWriter text = new StringWriter();
             reader.transferTo(text);

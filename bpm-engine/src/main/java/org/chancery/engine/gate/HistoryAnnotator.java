@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.engine.Actor;
-import org.chancery.engine.identity.Acting;
+import org.chancery.engine.identity.ActorContext;
 import org.operaton.bpm.engine.history.UserOperationLogEntry;
 import org.operaton.bpm.engine.impl.context.Context;
 import org.operaton.bpm.engine.impl.history.event.HistoricActivityInstanceEventEntity;
@@ -31,9 +31,9 @@ final class HistoryAnnotator implements HistoryEventHandler {
 
     private static final String INSTANCES = "nrOfInstances";
 
-    private final ModelHashes models;
+    private final ModelHashCache models;
 
-    HistoryAnnotator(ModelHashes models) {
+    HistoryAnnotator(ModelHashCache models) {
         this.models = models;
     }
 
@@ -44,64 +44,64 @@ final class HistoryAnnotator implements HistoryEventHandler {
 
     @Override
     public void handleEvent(HistoryEvent event) {
-        Annotations.current().ifPresent(transaction -> annotate(transaction, event));
+        GateTransactionContext.current().ifPresent(transaction -> annotate(transaction, event));
     }
 
     private void annotate(GateTransaction transaction, HistoryEvent event) {
         switch (event) {
-            case HistoricActivityInstanceEventEntity activity -> activity(transaction, activity);
-            case HistoricProcessInstanceEventEntity process -> process(transaction, process);
-            case HistoricVariableUpdateEventEntity variable -> variable(transaction, variable);
-            case HistoricIdentityLinkLogEventEntity link -> assignment(transaction, link);
-            case HistoricIncidentEventEntity incident -> incident(transaction, incident);
+            case HistoricActivityInstanceEventEntity activity -> annotateActivity(transaction, activity);
+            case HistoricProcessInstanceEventEntity process -> annotateProcess(transaction, process);
+            case HistoricVariableUpdateEventEntity variable -> annotateVariable(transaction, variable);
+            case HistoricIdentityLinkLogEventEntity link -> annotateAssignment(transaction, link);
+            case HistoricIncidentEventEntity incident -> annotateIncident(transaction, incident);
             case HistoricJobLogEvent job
-            when is(job, HistoryEventTypes.JOB_FAIL) ->
+            when isOfType(job, HistoryEventTypes.JOB_FAIL) ->
                 transaction.annotate(
-                        of("job-failed", job, now()).at(job.getActivityId()).with("retries", job.getJobRetries()));
+                        newTransition("job-failed", job, now()).atElement(job.getActivityId()).with("retries", job.getJobRetries()));
             case UserOperationLogEntryEventEntity operation
             when UserOperationLogEntry.OPERATION_TYPE_SET_JOB_RETRIES.equals(operation.getOperationType()) ->
-                retries(transaction, operation);
+                annotateRetries(transaction, operation);
             case HistoricDecisionEvaluationEvent decision ->
-                new DecisionTransitions(models).of(decision, now()).forEach(transaction::annotate);
+                new DecisionTransitionFactory(models).create(decision, now()).forEach(transaction::annotate);
             default -> {}
         }
     }
 
-    private void activity(GateTransaction transaction, HistoricActivityInstanceEventEntity event) {
-        boolean start = is(event, HistoryEventTypes.ACTIVITY_INSTANCE_START);
-        if (start || is(event, HistoryEventTypes.ACTIVITY_INSTANCE_END)) {
+    private void annotateActivity(GateTransaction transaction, HistoricActivityInstanceEventEntity event) {
+        boolean start = isOfType(event, HistoryEventTypes.ACTIVITY_INSTANCE_START);
+        if (start || isOfType(event, HistoryEventTypes.ACTIVITY_INSTANCE_END)) {
             String type = start ? "started" : event.isCanceled() ? "cancelled" : "completed";
             String form = start || event.isCanceled()
                     ? null
-                    : models.form(Context.getCommandContext(), event.getProcessDefinitionId(), event.getActivityId())
+                    : models.formHash(Context.getCommandContext(), event.getProcessDefinitionId(), event.getActivityId())
                             .orElse(null);
-            transaction.annotate(of(type, event, start ? event.getStartTime() : event.getEndTime())
-                    .at(event.getActivityId())
-                    .visit(event.getActivityInstanceId())
-                    .within(event.getParentActivityInstanceId())
+            transaction.annotate(newTransition(type, event, start ? event.getStartTime() : event.getEndTime())
+                    .atElement(event.getActivityId())
+                    .withInstance(event.getActivityInstanceId())
+                    .withScope(event.getParentActivityInstanceId())
                     .with("form", form));
-        } else if (is(event, HistoryEventTypes.ACTIVITY_INSTANCE_MIGRATE)) {
-            transaction.annotate(of("moved", event, now())
-                    .at(event.getActivityId())
-                    .visit(event.getActivityInstanceId())
-                    .within(event.getParentActivityInstanceId()));
+        } else if (isOfType(event, HistoryEventTypes.ACTIVITY_INSTANCE_MIGRATE)) {
+            transaction.annotate(newTransition("moved", event, now())
+                    .atElement(event.getActivityId())
+                    .withInstance(event.getActivityInstanceId())
+                    .withScope(event.getParentActivityInstanceId()));
         }
     }
 
-    private void process(GateTransaction transaction, HistoricProcessInstanceEventEntity event) {
-        boolean start = is(event, HistoryEventTypes.PROCESS_INSTANCE_START);
-        if (start || is(event, HistoryEventTypes.PROCESS_INSTANCE_END)) {
+    private void annotateProcess(GateTransaction transaction, HistoricProcessInstanceEventEntity event) {
+        boolean start = isOfType(event, HistoryEventTypes.PROCESS_INSTANCE_START);
+        if (start || isOfType(event, HistoryEventTypes.PROCESS_INSTANCE_END)) {
             boolean cancelled = event.getState() != null && event.getState().contains("TERMINATED");
             String type = start ? "started" : cancelled ? "cancelled" : "completed";
-            transaction.annotate(of(type, event, start ? event.getStartTime() : event.getEndTime())
-                    .at(event.getProcessDefinitionKey())
-                    .visit(event.getProcessInstanceId())
-                    .within(start && event.getSuperProcessInstanceId() != null ? caller(event) : null));
+            transaction.annotate(newTransition(type, event, start ? event.getStartTime() : event.getEndTime())
+                    .atElement(event.getProcessDefinitionKey())
+                    .withInstance(event.getProcessInstanceId())
+                    .withScope(start && event.getSuperProcessInstanceId() != null ? findCallingActivityInstance(event) : null));
         }
     }
 
     /** Returns the id of the call activity instance that starts this process. */
-    private static String caller(HistoricProcessInstanceEventEntity event) {
+    private static String findCallingActivityInstance(HistoricProcessInstanceEventEntity event) {
         ExecutionEntity called =
                 Context.getCommandContext().getExecutionManager().findExecutionById(event.getProcessInstanceId());
         return called == null || called.getSuperExecution() == null
@@ -114,27 +114,27 @@ final class HistoryAnnotator implements HistoryEventHandler {
      * variable is removed only when its scope ends. The REST API rejects deletion, and expressions and service task
      * handlers cannot delete.
      */
-    private void variable(GateTransaction transaction, HistoricVariableUpdateEventEntity event) {
-        boolean changed = is(event, HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
-                || is(event, HistoryEventTypes.VARIABLE_INSTANCE_UPDATE);
+    private void annotateVariable(GateTransaction transaction, HistoricVariableUpdateEventEntity event) {
+        boolean changed = isOfType(event, HistoryEventTypes.VARIABLE_INSTANCE_CREATE)
+                || isOfType(event, HistoryEventTypes.VARIABLE_INSTANCE_UPDATE);
         if (!changed || event.getProcessDefinitionId() == null) {
             return;
         }
-        Transition change = of("variable", event, now()).visit(event.getScopeActivityInstanceId());
-        Transition told = transaction
-                .last()
+        BusinessTransition change = newTransition("variable", event, now()).withInstance(event.getScopeActivityInstanceId());
+        BusinessTransition target = transaction
+                .lastTransition()
                 .filter(last -> last.type().equals("variable"))
-                .filter(last -> last.instance().equals(change.instance()) && last.isWithinAMomentOf(change))
-                .filter(last -> !last.sets(event.getVariableName()))
+                .filter(last -> last.instance().equals(change.instance()) && last.isSimultaneousWith(change))
+                .filter(last -> !last.setsVariable(event.getVariableName()))
                 .orElse(change);
-        if (told == change) {
+        if (target == change) {
             transaction.annotate(change);
         }
         // A value recorded in plaintext needs no commitment.
         if (isPublic(event)) {
-            told.fact(event.getVariableName(), value(event));
+            target.putFact(event.getVariableName(), value(event));
         } else {
-            told.committing(event.getVariableName(), text(event));
+            target.withCommitment(event.getVariableName(), text(event));
         }
     }
 
@@ -146,7 +146,7 @@ final class HistoryAnnotator implements HistoryEventHandler {
     }
 
     private static Object value(HistoricVariableUpdateEventEntity event) {
-        return Facts.json(
+        return FactEncoder.toJsonValue(
                 switch (event.getSerializerName()) {
                     case "boolean" -> event.getLongValue() == null ? null : event.getLongValue() == 1;
                     case "date" -> event.getLongValue() == null ? null : new Date(event.getLongValue());
@@ -167,59 +167,59 @@ final class HistoryAnnotator implements HistoryEventHandler {
         return event.getSerializerName() + ":" + value;
     }
 
-    private void assignment(GateTransaction transaction, HistoricIdentityLinkLogEventEntity event) {
+    private void annotateAssignment(GateTransaction transaction, HistoricIdentityLinkLogEventEntity event) {
         if (!IdentityLinkType.ASSIGNEE.equals(event.getType()) || event.getProcessDefinitionId() == null) {
             return;
         }
-        Optional<Actor> actor = Acting.current();
-        boolean added = is(event, HistoryEventTypes.IDENTITY_LINK_ADD);
+        Optional<Actor> actor = ActorContext.current();
+        boolean added = isOfType(event, HistoryEventTypes.IDENTITY_LINK_ADD);
         boolean self = actor.map(Actor::personId).equals(Optional.ofNullable(event.getUserId()));
         String type = !added ? "released" : self ? "claimed" : "assigned";
         TaskEntity task = Context.getCommandContext().getTaskManager().findTaskById(event.getTaskId());
-        transaction.annotate(of(type, event, now())
-                .at(task.getTaskDefinitionKey())
-                .visit(task.getExecution().getActivityInstanceId())
-                .to(added && !self ? event.getUserId() : null));
+        transaction.annotate(newTransition(type, event, now())
+                .atElement(task.getTaskDefinitionKey())
+                .withInstance(task.getExecution().getActivityInstanceId())
+                .withAssignee(added && !self ? event.getUserId() : null));
     }
 
-    private void incident(GateTransaction transaction, HistoricIncidentEventEntity event) {
-        boolean opened = is(event, HistoryEventTypes.INCIDENT_CREATE);
-        boolean closed = is(event, HistoryEventTypes.INCIDENT_RESOLVE) || is(event, HistoryEventTypes.INCIDENT_DELETE);
+    private void annotateIncident(GateTransaction transaction, HistoricIncidentEventEntity event) {
+        boolean opened = isOfType(event, HistoryEventTypes.INCIDENT_CREATE);
+        boolean closed = isOfType(event, HistoryEventTypes.INCIDENT_RESOLVE) || isOfType(event, HistoryEventTypes.INCIDENT_DELETE);
         if (event.getProcessDefinitionId() != null && (opened || closed)) {
-            transaction.annotate(of(opened ? "incident" : "incident-resolved", event, now())
-                    .at(event.getActivityId())
+            transaction.annotate(newTransition(opened ? "incident" : "incident-resolved", event, now())
+                    .atElement(event.getActivityId())
                     .with("incident", event.getIncidentType()));
         }
     }
 
     /** Records that an administrator changed the retries of a failed job. */
-    private void retries(GateTransaction transaction, UserOperationLogEntryEventEntity event) {
+    private void annotateRetries(GateTransaction transaction, UserOperationLogEntryEventEntity event) {
         if (event.getJobId() != null && "retries".equals(event.getProperty())) {
             JobEntity job = Context.getCommandContext().getJobManager().findJobById(event.getJobId());
-            transaction.annotate(of("retries", event, now())
-                    .of(job.getRootProcessInstanceId())
-                    .at(job.getActivityId())
+            transaction.annotate(newTransition("retries", event, now())
+                    .forCase(job.getRootProcessInstanceId())
+                    .atElement(job.getActivityId())
                     .with("retries", job.getRetries()));
         }
     }
 
-    private Transition of(String type, HistoryEvent event, Date at) {
+    private BusinessTransition newTransition(String type, HistoryEvent event, Date at) {
         Instant moment = (at == null ? ClockUtil.getCurrentTime() : at).toInstant();
         if (event.getProcessDefinitionId() == null) {
-            return new Transition(type, moment);
+            return new BusinessTransition(type, moment);
         }
-        ModelHashes.Model model = models.process(Context.getCommandContext(), event.getProcessDefinitionId());
+        ModelHashCache.Model model = models.process(Context.getCommandContext(), event.getProcessDefinitionId());
         String root = event.getRootProcessInstanceId() == null
                 ? event.getProcessInstanceId()
                 : event.getRootProcessInstanceId();
-        return Annotations.of(type, moment, model, root);
+        return GateTransactionContext.newTransition(type, moment, model, root);
     }
 
     private static Date now() {
         return ClockUtil.getCurrentTime();
     }
 
-    private static boolean is(HistoryEvent event, HistoryEventTypes type) {
+    private static boolean isOfType(HistoryEvent event, HistoryEventTypes type) {
         return event.isEventOfType(type);
     }
 }

@@ -10,10 +10,10 @@ import org.operaton.bpm.engine.impl.persistence.entity.ExternalTaskEntity;
 public interface InterventionGuard extends Session {
 
     /** Called before a process is modified or migrated. Throws to reject the operation. */
-    void intervenes(ExecutionEntity process);
+    void checkIntervention(ExecutionEntity process);
 
     /** Called before a worker locks the task or reports on it. Throws to reject the operation. */
-    void works(ExternalTaskEntity task);
+    void checkWorker(ExternalTaskEntity task);
 
     /** Returns the guard of the current command, if the engine has one. */
     static Optional<InterventionGuard> current() {
@@ -23,7 +23,7 @@ public interface InterventionGuard extends Session {
     }
 
     /** Checks with the current guard that the process may be changed manually. */
-    static void ask(ExecutionEntity process) {
-        current().ifPresent(guard -> guard.intervenes(process));
+    static void requireAllowed(ExecutionEntity process) {
+        current().ifPresent(guard -> guard.checkIntervention(process));
     }
 }

@@ -1,6 +1,6 @@
 package org.chancery.engine.gate;
 
-import org.chancery.engine.image.SchemaModules;
+import org.chancery.engine.rowimage.SchemaModules;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -8,11 +8,11 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.engine.image.ImageReader;
-import org.chancery.engine.image.ImageWriter;
-import org.chancery.engine.image.RowImage;
-import org.chancery.engine.image.Schema;
-import org.chancery.engine.image.SchemaVersions;
+import org.chancery.engine.rowimage.RowImageReader;
+import org.chancery.engine.rowimage.RowImageWriter;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.SchemaVersions;
 
 /**
  * The plaintext of the part of a record that only cluster members can read.
@@ -37,14 +37,14 @@ public record PrivatePart(
         byte[] details,
         List<RowImage> images) {
 
-    private static final int HEADER = 1 + Schema.FINGERPRINT_LENGTH + Long.BYTES;
+    private static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
 
     public PrivatePart {
         cases = List.copyOf(cases);
     }
 
     /** Returns a copy that includes the transitions that did not fit in the public part. */
-    PrivatePart with(byte[] longTransitions) {
+    PrivatePart withDetails(byte[] longTransitions) {
         return new PrivatePart(cases, actor, seed, withheld, longTransitions, images);
     }
 
@@ -53,17 +53,17 @@ public record PrivatePart(
         return images.stream().mapToInt(RowImage::version).max().orElse(SchemaVersions.FIRST);
     }
 
-    byte[] encode(Schema schema, long micros) {
-        ImageWriter writer = new ImageWriter(micros);
-        writer.number(cases.size());
-        cases.forEach(writer::text);
-        writer.text(actor.orElse(null));
-        writer.number(seed.length).bytes(seed);
-        writer.number(withheld.length).bytes(withheld);
-        writer.number(details.length).bytes(details);
-        byte[] packed = Compression.pack(writer.images(images, schema).toBytes());
+    byte[] encode(GatedSchema schema, long micros) {
+        RowImageWriter writer = new RowImageWriter(micros);
+        writer.writeVarint(cases.size());
+        cases.forEach(writer::writeString);
+        writer.writeString(actor.orElse(null));
+        writer.writeVarint(seed.length).writeBytes(seed);
+        writer.writeVarint(withheld.length).writeBytes(withheld);
+        writer.writeVarint(details.length).writeBytes(details);
+        byte[] packed = PrivatePartCompression.compress(writer.writeImages(images, schema).toBytes());
         return ByteBuffer.allocate(HEADER + packed.length)
-                .put(Compression.FORMAT)
+                .put(PrivatePartCompression.FORMAT)
                 .put(schema.moduleFingerprint(SchemaModules.CORE, version()))
                 .putLong(micros)
                 .put(packed)
@@ -73,17 +73,17 @@ public record PrivatePart(
     /**
      * @throws IllegalArgumentException if the bytes are not a private part, or were written under another schema
      */
-    public static PrivatePart decode(byte[] plain, Schema schema) {
+    public static PrivatePart decode(byte[] plain, GatedSchema schema) {
         if (plain.length < HEADER) {
             throw new IllegalArgumentException("a private part must have at least " + HEADER + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(plain);
         byte format = in.get();
-        byte[] fingerprint = new byte[Schema.FINGERPRINT_LENGTH];
+        byte[] fingerprint = new byte[GatedSchema.FINGERPRINT_LENGTH];
         in.get(fingerprint);
         schema.requireModule(SchemaModules.CORE, fingerprint);
-        ImageReader reader = new ImageReader(
-                ByteBuffer.wrap(Compression.unpack(format, Arrays.copyOfRange(plain, HEADER, plain.length))),
+        RowImageReader reader = new RowImageReader(
+                ByteBuffer.wrap(PrivatePartCompression.decompress(format, Arrays.copyOfRange(plain, HEADER, plain.length))),
                 in.getLong());
         try {
             return read(reader, schema);
@@ -92,16 +92,16 @@ public record PrivatePart(
         }
     }
 
-    private static PrivatePart read(ImageReader reader, Schema schema) {
+    private static PrivatePart read(RowImageReader reader, GatedSchema schema) {
         List<String> cases = new ArrayList<>();
-        for (long i = reader.number(); i > 0; i--) {
-            cases.add(Optional.ofNullable(reader.text())
+        for (long i = reader.readVarint(); i > 0; i--) {
+            cases.add(Optional.ofNullable(reader.readString())
                     .orElseThrow(() -> new IllegalArgumentException("missing case number")));
         }
-        Optional<String> actor = Optional.ofNullable(reader.text());
-        byte[] seed = reader.bytes(reader.number());
-        byte[] withheld = reader.bytes(reader.number());
-        byte[] details = reader.bytes(reader.number());
-        return new PrivatePart(cases, actor, seed, withheld, details, reader.images(schema));
+        Optional<String> actor = Optional.ofNullable(reader.readString());
+        byte[] seed = reader.readBytes(reader.readVarint());
+        byte[] withheld = reader.readBytes(reader.readVarint());
+        byte[] details = reader.readBytes(reader.readVarint());
+        return new PrivatePart(cases, actor, seed, withheld, details, reader.readImages(schema));
     }
 }

@@ -23,12 +23,12 @@ public final class PublicFacts implements BpmnParseListener {
     public void parseProcess(Element process, ProcessDefinitionEntity definition) {
         Map<String, String> properties = BpmnParseUtil.parseOperatonExtensionProperties(process);
         if (properties != null) {
-            definition.setProperty(PROPERTY, names(properties.getOrDefault(PROPERTY, "")));
+            definition.setProperty(PROPERTY, parseNames(properties.getOrDefault(PROPERTY, "")));
         }
     }
 
     /** Parses the property value into names. */
-    public static Set<String> names(String listed) {
+    public static Set<String> parseNames(String listed) {
         return Stream.of(listed.split("[,\\s]+"))
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toSet());

@@ -17,14 +17,14 @@ public final class JournaledPath extends FilePathWrapper {
     private static final String SCHEME = "journaled";
 
     /** Static, because H2 passes only a file name when it opens a file. */
-    private static final Map<Path, Journaled> FILES = new ConcurrentHashMap<>();
+    private static final Map<Path, JournaledFile> FILES = new ConcurrentHashMap<>();
 
     static {
         FilePath.register(new JournaledPath());
     }
 
     /** A file whose writes are journalled. */
-    static final class Journaled implements AutoCloseable {
+    static final class JournaledFile implements AutoCloseable {
 
         private final Path file;
         private final RollbackJournal journal;
@@ -33,7 +33,7 @@ public final class JournaledPath extends FilePathWrapper {
 
         private volatile boolean reopened;
 
-        private Journaled(Path file, RollbackJournal journal) {
+        private JournaledFile(Path file, RollbackJournal journal) {
             this.file = file;
             this.journal = journal;
         }
@@ -60,14 +60,14 @@ public final class JournaledPath extends FilePathWrapper {
     }
 
     /** @param file the real path of a file that H2 has not opened yet */
-    static Journaled of(Path file, RollbackJournal journal) {
-        Journaled journaled = new Journaled(file, journal);
+    static JournaledFile register(Path file, RollbackJournal journal) {
+        JournaledFile journaled = new JournaledFile(file, journal);
         FILES.put(file, journaled);
         return journaled;
     }
 
     /** Returns the path to pass to H2. */
-    static String name(Path file) {
+    static String toH2Path(Path file) {
         return SCHEME + ":" + file.toAbsolutePath();
     }
 
@@ -79,7 +79,7 @@ public final class JournaledPath extends FilePathWrapper {
     @Override
     public FileChannel open(String mode) throws IOException {
         FileChannel file = getBase().open(mode);
-        Journaled journaled = FILES.get(Path.of(getBase().toString()));
+        JournaledFile journaled = FILES.get(Path.of(getBase().toString()));
         if (journaled == null || mode.equals("r")) {
             return file;
         }

@@ -30,16 +30,16 @@ final class RollbackJournal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RollbackJournal.class);
 
     private static final int BLOCK = 4_096;
-    private static final int MOST_BLOCKS = 1_024;
-    private static final int HEAD = Long.BYTES + Integer.BYTES;
+    private static final int MAX_BLOCKS_PER_RECORD = 1_024;
+    private static final int HEADER_BYTES = Long.BYTES + Integer.BYTES;
 
     private final Path path;
-    private final BitSet noted = new BitSet();
+    private final BitSet savedBlocks = new BitSet();
     /** {@code null} while there is no savepoint. */
     private FileChannel journal;
 
     private long length;
-    private boolean changed = true;
+    private boolean dirty = true;
 
     /** Starts without a savepoint. An existing journal file is left in place until the first one. */
     RollbackJournal(Path path) {
@@ -51,7 +51,7 @@ final class RollbackJournal implements AutoCloseable {
      *
      * @param number the value that {@link #rollBack} will return
      */
-    synchronized void save(FileChannel file, long number) throws IOException {
+    synchronized void createSavepoint(FileChannel file, long number) throws IOException {
         file.force(true);
         long size = file.size();
         Path next = path.resolveSibling(path.getFileName() + ".new");
@@ -61,73 +61,73 @@ final class RollbackJournal implements AutoCloseable {
         try {
             close();
             Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
-            CleanStop.sync(path.getParent());
+            CleanShutdownMarker.sync(path.getParent());
             journal = FileChannel.open(path, WRITE);
         } catch (IOException e) {
-            giveUp(e);
+            abandon(e);
         }
-        noted.clear();
+        savedBlocks.clear();
         length = size;
-        changed = journal == null;
+        dirty = journal == null;
     }
 
     /** Returns whether the file was written since the savepoint, or there is no savepoint. */
-    synchronized boolean isBehind() {
-        return changed;
+    synchronized boolean isDirty() {
+        return dirty;
     }
 
     synchronized int write(FileChannel file, ByteBuffer bytes, long position) throws IOException {
-        note(file, position, position + bytes.remaining());
+        saveOriginalBlocks(file, position, position + bytes.remaining());
         return file.write(bytes, position);
     }
 
     synchronized void truncate(FileChannel file, long size) throws IOException {
-        note(file, size, Long.MAX_VALUE);
+        saveOriginalBlocks(file, size, Long.MAX_VALUE);
         file.truncate(size);
     }
 
-    private void note(FileChannel file, long from, long to) throws IOException {
-        changed = true;
+    private void saveOriginalBlocks(FileChannel file, long from, long to) throws IOException {
+        dirty = true;
         if (journal == null || from >= length) {
             return;
         }
         int end = Math.toIntExact(Math.ceilDiv(Math.min(to, length), BLOCK));
         try {
-            for (int first = noted.nextClearBit((int) (from / BLOCK)); first < end; first = noted.nextClearBit(first)) {
-                int known = noted.nextSetBit(first);
-                int after = Math.min(Math.min(end, first + MOST_BLOCKS), known < 0 ? end : known);
+            for (int first = savedBlocks.nextClearBit((int) (from / BLOCK)); first < end; first = savedBlocks.nextClearBit(first)) {
+                int nextSaved = savedBlocks.nextSetBit(first);
+                int after = Math.min(Math.min(end, first + MAX_BLOCKS_PER_RECORD), nextSaved < 0 ? end : nextSaved);
                 long position = (long) first * BLOCK;
                 append(journal, position, read(file, position, (int)
                         (Math.min((long) after * BLOCK, length) - position)));
-                noted.set(first, after);
+                savedBlocks.set(first, after);
             }
         } catch (IOException e) {
-            giveUp(e);
+            abandon(e);
         }
     }
 
     /**
      * Deletes the journal, so that an in-place write can proceed on a full disk without leaving an incomplete journal.
      */
-    private void giveUp(IOException why) throws IOException {
+    private void abandon(IOException cause) throws IOException {
         delete();
         LOG.warn(
                 "{} cannot be written ({}). Nothing is lost; if this node crashes in the meantime, its database is"
                         + " rebuilt from the ledger",
                 path,
-                why.toString());
+                cause.toString());
     }
 
     /** Durably discards the savepoint. */
     synchronized void delete() throws IOException {
         Files.deleteIfExists(path);
-        CleanStop.sync(path.getParent());
+        CleanShutdownMarker.sync(path.getParent());
         close();
     }
 
     /** Appends and syncs a record, so only the last record can be torn. */
     private static void append(FileChannel journal, long position, ByteBuffer bytes) throws IOException {
-        ByteBuffer record = ByteBuffer.allocate(HEAD + bytes.remaining() + Integer.BYTES);
+        ByteBuffer record = ByteBuffer.allocate(HEADER_BYTES + bytes.remaining() + Integer.BYTES);
         record.putLong(position).putInt(bytes.remaining()).put(bytes);
         record.putInt(checksum(record.slice(0, record.position()))).flip();
         writeAll(journal, record, journal.size());
@@ -144,39 +144,39 @@ final class RollbackJournal implements AutoCloseable {
             return OptionalLong.empty();
         }
         try (FileChannel journal = FileChannel.open(path, READ)) {
-            ByteBuffer first = record(journal, 0);
-            if (first == null || first.limit() != HEAD + Long.BYTES) {
+            ByteBuffer first = readRecord(journal, 0);
+            if (first == null || first.limit() != HEADER_BYTES + Long.BYTES) {
                 return OptionalLong.empty();
             }
             long at = first.limit() + Integer.BYTES;
-            for (ByteBuffer next = record(journal, at); next != null; next = record(journal, at)) {
-                writeAll(file, next.slice(HEAD, next.limit() - HEAD), next.getLong(0));
+            for (ByteBuffer next = readRecord(journal, at); next != null; next = readRecord(journal, at)) {
+                writeAll(file, next.slice(HEADER_BYTES, next.limit() - HEADER_BYTES), next.getLong(0));
                 at += next.limit() + Integer.BYTES;
             }
             if (!isTornEnd(journal, at) || file.size() < first.getLong(0)) {
                 return OptionalLong.empty();
             }
             file.truncate(first.getLong(0)).force(true);
-            return OptionalLong.of(first.getLong(HEAD));
+            return OptionalLong.of(first.getLong(HEADER_BYTES));
         }
     }
 
     /** Returns whether the remainder may be one torn record. If so, its range in the file is still unchanged. */
     private static boolean isTornEnd(FileChannel journal, long at) throws IOException {
-        long left = journal.size() - at - HEAD - Integer.BYTES;
-        int said = left <= 0 ? 0 : read(journal, at, HEAD).getInt(Long.BYTES);
-        return left <= (said > 0 && said <= MOST_BLOCKS * BLOCK ? said : MOST_BLOCKS * BLOCK);
+        long remaining = journal.size() - at - HEADER_BYTES - Integer.BYTES;
+        int declaredLength = remaining <= 0 ? 0 : read(journal, at, HEADER_BYTES).getInt(Long.BYTES);
+        return remaining <= (declaredLength > 0 && declaredLength <= MAX_BLOCKS_PER_RECORD * BLOCK ? declaredLength : MAX_BLOCKS_PER_RECORD * BLOCK);
     }
 
     /** @return the record without its checksum; {@code null} if it is incomplete or corrupt */
-    private static ByteBuffer record(FileChannel journal, long at) throws IOException {
-        long room = journal.size() - at - HEAD - Integer.BYTES;
-        int size = room <= 0 ? 0 : read(journal, at, HEAD).getInt(Long.BYTES);
-        if (size <= 0 || size > Math.min(room, MOST_BLOCKS * BLOCK)) {
+    private static ByteBuffer readRecord(FileChannel journal, long at) throws IOException {
+        long available = journal.size() - at - HEADER_BYTES - Integer.BYTES;
+        int size = available <= 0 ? 0 : read(journal, at, HEADER_BYTES).getInt(Long.BYTES);
+        if (size <= 0 || size > Math.min(available, MAX_BLOCKS_PER_RECORD * BLOCK)) {
             return null;
         }
-        ByteBuffer all = read(journal, at, HEAD + size + Integer.BYTES);
-        return checksum(all.slice(0, HEAD + size)) == all.getInt(HEAD + size) ? all.slice(0, HEAD + size) : null;
+        ByteBuffer all = read(journal, at, HEADER_BYTES + size + Integer.BYTES);
+        return checksum(all.slice(0, HEADER_BYTES + size)) == all.getInt(HEADER_BYTES + size) ? all.slice(0, HEADER_BYTES + size) : null;
     }
 
     private static int checksum(ByteBuffer bytes) {

@@ -15,7 +15,7 @@ public final class Sha256 {
     private Sha256() {}
 
     public static byte[] of(byte[] content) {
-        return digest().digest(content);
+        return newDigest().digest(content);
     }
 
     public static byte[] of(String text) {
@@ -23,7 +23,7 @@ public final class Sha256 {
     }
 
     /** Returns a new digest for incremental hashing. */
-    public static MessageDigest digest() {
+    public static MessageDigest newDigest() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.stream.Stream;
@@ -8,19 +8,19 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.w3c.dom.Element;
 
 /** Requires a stored decision result to be a single value. Lists and maps would need Java serialisation. */
-final class DecisionResultRule implements Rule {
+final class DecisionResultRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .filter(DecisionResultRule::keepsMoreThanAnEntry)
-                        .map(at -> finding(file, at, "model.decision-result", Map.of())));
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .filter(DecisionResultRule::storesNonScalarResult)
+                        .map(element -> finding(file, element, "model.decision-result", Map.of())));
     }
 
-    private static boolean keepsMoreThanAnEntry(Element at) {
-        return Bpmn.extension(at, "decisionRef").isPresent()
-                && Bpmn.extension(at, "resultVariable").isPresent()
-                && !Bpmn.extension(at, "mapDecisionResult").orElse("").equals("singleEntry");
+    private static boolean storesNonScalarResult(Element element) {
+        return BpmnDom.extension(element, "decisionRef").isPresent()
+                && BpmnDom.extension(element, "resultVariable").isPresent()
+                && !BpmnDom.extension(element, "mapDecisionResult").orElse("").equals("singleEntry");
     }
 }

@@ -9,7 +9,7 @@ import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
 import org.chancery.engine.EngineException.ModelRefused;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.identity.Acting;
+import org.chancery.engine.identity.ActorContext;
 import org.operaton.bpm.engine.impl.persistence.deploy.Deployer;
 import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
 
@@ -19,10 +19,10 @@ import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
  */
 public final class DeploymentGuard implements Deployer {
 
-    private final ModelCheck check;
+    private final ModelRuleChecker checker;
 
-    public DeploymentGuard(ModelCheck check) {
-        this.check = check;
+    public DeploymentGuard(ModelRuleChecker checker) {
+        this.checker = checker;
     }
 
     @Override
@@ -30,7 +30,7 @@ public final class DeploymentGuard implements Deployer {
         if (!deployment.isNew()) {
             return; // a cache reload; already validated at deployment
         }
-        permitted(Acting.current());
+        requirePermission(ActorContext.current());
         if (deployment.getTenantId() != null) {
             // versions are counted per tenant, which would create a parallel set of services
             throw new ModelRefused(
@@ -38,15 +38,15 @@ public final class DeploymentGuard implements Deployer {
         }
         Map<String, byte[]> resources = new HashMap<>();
         deployment.getResources().forEach((name, resource) -> resources.put(name, resource.getBytes()));
-        List<Finding> findings = new Examination(check, resources).errors();
+        List<Finding> findings = new DeploymentValidator(checker, resources).errors();
         if (!findings.isEmpty()) {
             throw new ModelRefused(findings);
         }
     }
 
     /** @param actor empty means the node itself */
-    static void permitted(Optional<Actor> actor) {
-        boolean allowed = actor.map(who -> who.is(Role.ANALYST) || who.is(Role.ADMINISTRATOR))
+    static void requirePermission(Optional<Actor> actor) {
+        boolean allowed = actor.map(user -> user.hasRole(Role.ANALYST) || user.hasRole(Role.ADMINISTRATOR))
                 .orElse(true);
         if (!allowed) {
             throw new EngineException.NotPermitted("model.deploy-not-permitted", Map.of());

@@ -4,28 +4,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.Ratings;
+import org.chancery.engine.RatingService;
 import org.w3c.dom.Element;
 
 /**
  * Requires that an ex officio process has no applicant. Witnesses trust the declaration and skip the check that no one
  * decides their own case.
  */
-final class ExOfficioRule implements Rule {
+final class ExOfficioRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .filter(at -> Bpmn.is(at, "process") && ProcessFile.saysExOfficio(at))
-                        .flatMap(Bpmn::all)
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .filter(element -> BpmnDom.is(element, "process") && ProcessMetadata.declaresExOfficio(element))
+                        .flatMap(BpmnDom::walk)
                         .filter(ExOfficioRule::hasApplicant)
-                        .map(at -> Rule.finding(file, at, "model.ex-officio", Map.of())));
+                        .map(element -> ModelRule.finding(file, element, "model.ex-officio", Map.of())));
     }
 
-    private static boolean hasApplicant(Element at) {
-        return Bpmn.is(at, "process") && at.getAttribute("id").equals(Ratings.FOLLOW_UP)
-                || Bpmn.is(at, "startEvent") && FormReference.of(at).isPresent()
-                || Bpmn.extension(at, "assignee").map(String::strip).equals(Optional.of(DutyRule.APPLICANT));
+    private static boolean hasApplicant(Element element) {
+        return BpmnDom.is(element, "process") && element.getAttribute("id").equals(RatingService.FOLLOW_UP)
+                || BpmnDom.is(element, "startEvent") && FormReference.of(element).isPresent()
+                || BpmnDom.extension(element, "assignee").map(String::strip).equals(Optional.of(TaskAssignmentRule.APPLICANT));
     }
 }

@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
@@ -13,74 +13,75 @@ import org.w3c.dom.Node;
 import org.w3c.dom.Text;
 
 /**
- * Checks all text in a process with {@link Expressions}, and all FEEL conditions and decisions with {@link Feel}. It is
- * not limited to text known to be evaluated: Operaton treats even a task's documentation as an expression.
+ * Checks all text in a process with {@link JuelValidator}, and all FEEL conditions and decisions with
+ * {@link FeelValidator}. It is not limited to text known to be evaluated: Operaton treats even a task's documentation
+ * as an expression.
  */
-final class ExpressionRule implements Rule {
+final class ExpressionRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         Stream<Finding> processes = files.processes().stream()
                 .flatMap(file ->
-                        Bpmn.all(file.root()).flatMap(at -> texts(at).flatMap(text -> process(file, at, text))));
+                        BpmnDom.walk(file.root()).flatMap(element -> texts(element).flatMap(text -> checkProcessText(file, element, text))));
         Stream<Finding> decisions = files.decisions().stream()
                 .flatMap(file ->
-                        Bpmn.all(file.root()).flatMap(at -> texts(at).flatMap(text -> decision(file, at, text))));
+                        BpmnDom.walk(file.root()).flatMap(element -> texts(element).flatMap(text -> checkDecisionText(file, element, text))));
         return Stream.concat(processes, decisions);
     }
 
-    private static Stream<Finding> process(ModelFile file, Element at, String text) {
-        if (isFeel(at, text)) {
-            return feel(file, at, text);
+    private static Stream<Finding> checkProcessText(ModelFile file, Element element, String text) {
+        if (isFeel(element, text)) {
+            return checkFeel(file, element, text);
         }
-        return expression(file, at, text);
+        return checkJuel(file, element, text);
     }
 
-    private static Stream<Finding> expression(ModelFile file, Element at, String text) {
-        return Expressions.isTooLong(text)
-                ? tooLong(file, at)
-                : refusal(file, at, Expressions.refused(text), "model.expression");
+    private static Stream<Finding> checkJuel(ModelFile file, Element element, String text) {
+        return JuelValidator.isTooLong(text)
+                ? tooLong(file, element)
+                : toFinding(file, element, JuelValidator.findForbidden(text), "model.expression");
     }
 
     /** Only the element's own text is FEEL; its attributes are still JUEL. */
-    private static boolean isFeel(Element at, String text) {
-        boolean feel = "feel".equals(at.getAttribute("language")) || "feel".equals(at.getAttribute("scriptFormat"));
-        return feel && text.equals(ownText(at));
+    private static boolean isFeel(Element element, String text) {
+        boolean feel = "feel".equals(element.getAttribute("language")) || "feel".equals(element.getAttribute("scriptFormat"));
+        return feel && text.equals(ownText(element));
     }
 
-    private static Stream<Finding> decision(ModelFile file, Element at, String text) {
-        return "text".equals(at.getLocalName()) ? feel(file, at, text) : expression(file, at, text);
+    private static Stream<Finding> checkDecisionText(ModelFile file, Element element, String text) {
+        return "text".equals(element.getLocalName()) ? checkFeel(file, element, text) : checkJuel(file, element, text);
     }
 
-    private static Stream<Finding> feel(ModelFile file, Element at, String text) {
+    private static Stream<Finding> checkFeel(ModelFile file, Element element, String text) {
         return Stream.concat(
-                Feel.isTooLong(text) ? tooLong(file, at) : Stream.empty(),
-                refusal(file, at, Feel.refused(text), "model.feel"));
+                FeelValidator.isTooLong(text) ? tooLong(file, element) : Stream.empty(),
+                toFinding(file, element, FeelValidator.findForbidden(text), "model.feel"));
     }
 
-    private static Stream<Finding> tooLong(ModelFile file, Element at) {
+    private static Stream<Finding> tooLong(ModelFile file, Element element) {
         return Stream.of(finding(
                 file,
-                at,
+                element,
                 "model.expression-long",
-                Map.of("max", Expressions.MAX_LENGTH, "depth", Expressions.MAX_DEPTH)));
+                Map.of("max", JuelValidator.MAX_LENGTH, "depth", JuelValidator.MAX_DEPTH)));
     }
 
-    private static Stream<Finding> refusal(ModelFile file, Element at, Optional<String> part, String code) {
-        return part.map(what -> finding(file, at, code, Map.of("part", what))).stream();
+    private static Stream<Finding> toFinding(ModelFile file, Element element, Optional<String> part, String code) {
+        return part.map(construct -> finding(file, element, code, Map.of("part", construct))).stream();
     }
 
-    private static Stream<String> texts(Element at) {
-        NamedNodeMap attributes = at.getAttributes();
+    private static Stream<String> texts(Element element) {
+        NamedNodeMap attributes = element.getAttributes();
         Stream<String> values = IntStream.range(0, attributes.getLength())
                 .mapToObj(attributes::item)
                 .map(Node::getNodeValue);
-        return Stream.concat(values, Stream.of(ownText(at))).filter(value -> !value.isBlank());
+        return Stream.concat(values, Stream.of(ownText(element))).filter(value -> !value.isBlank());
     }
 
-    private static String ownText(Element at) {
+    private static String ownText(Element element) {
         StringBuilder own = new StringBuilder();
-        for (Node child = at.getFirstChild(); child != null; child = child.getNextSibling()) {
+        for (Node child = element.getFirstChild(); child != null; child = child.getNextSibling()) {
             if (child instanceof Text text) {
                 own.append(text.getData());
             }

@@ -9,6 +9,6 @@ final class FormReference {
     private FormReference() {}
 
     static Optional<String> of(Element element) {
-        return Bpmn.extension(element, "formRef").map(String::strip);
+        return BpmnDom.extension(element, "formRef").map(String::strip);
     }
 }

@@ -8,22 +8,22 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 /**
  * Requires inbox columns to be non-personal, shared fields, because every department with a task in the case sees them.
  */
-final class InboxColumnRule implements Rule {
+final class InboxColumnRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.children(file.root())
-                        .filter(at -> Bpmn.is(at, "process"))
-                        .filter(at ->
-                                Bpmn.property(at, ProcessFile.INBOX_COLUMNS).isPresent())
-                        .flatMap(process -> unfit(files, ProcessFile.of(file, process.getAttribute("id")))
-                                .map(key -> Rule.finding(file, process, "model.inbox-column", Map.of("name", key)))));
+                .flatMap(file -> BpmnDom.children(file.root())
+                        .filter(element -> BpmnDom.is(element, "process"))
+                        .filter(element ->
+                                BpmnDom.property(element, ProcessMetadata.INBOX_COLUMNS).isPresent())
+                        .flatMap(process -> invalidColumns(files, ProcessMetadata.of(file, process.getAttribute("id")))
+                                .map(key -> ModelRule.finding(file, process, "model.inbox-column", Map.of("name", key)))));
     }
 
-    private static Stream<String> unfit(Files files, ProcessFile process) {
+    private static Stream<String> invalidColumns(ParsedDeployment files, ProcessMetadata process) {
         return process.inboxColumns().stream()
-                .filter(key -> process.column(
+                .filter(key -> process.findColumnField(
                                 key, form -> Optional.ofNullable(files.forms().get(form)))
                         .isEmpty());
     }

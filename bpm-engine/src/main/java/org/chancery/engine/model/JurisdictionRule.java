@@ -6,19 +6,19 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
 import org.chancery.engine.form.FormField;
 
 /** Requires the jurisdiction field to be a public field of the start form, because a case's shard is public. */
-final class JurisdictionRule implements Rule {
+final class JurisdictionRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.children(file.root())
-                        .filter(at -> Bpmn.is(at, "process"))
-                        .flatMap(process -> Bpmn.property(process, ProcessFile.JURISDICTION).stream()
-                                .filter(key -> !decides(files, ProcessFile.of(file, process.getAttribute("id")), key))
-                                .map(key -> Rule.finding(file, process, "model.jurisdiction", Map.of("name", key)))));
+                .flatMap(file -> BpmnDom.children(file.root())
+                        .filter(element -> BpmnDom.is(element, "process"))
+                        .flatMap(process -> BpmnDom.property(process, ProcessMetadata.JURISDICTION).stream()
+                                .filter(key -> !isValidRoutingField(files, ProcessMetadata.of(file, process.getAttribute("id")), key))
+                                .map(key -> ModelRule.finding(file, process, "model.jurisdiction", Map.of("name", key)))));
     }
 
-    private static boolean decides(Files files, ProcessFile process, String key) {
+    private static boolean isValidRoutingField(ParsedDeployment files, ProcessMetadata process, String key) {
         return process.startForm()
                 .map(files.forms()::get)
                 .flatMap(form -> form.field(key))

@@ -8,16 +8,16 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
  * Warns about decisions bound to the latest version (Camunda Modeler's default), which changes the rules for running
  * cases.
  */
-final class LatestDecisionRule implements Rule {
+final class LatestDecisionRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .filter(at -> Bpmn.extension(at, "decisionRef").isPresent())
-                        .filter(at -> Bpmn.extension(at, "decisionRefBinding")
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .filter(element -> BpmnDom.extension(element, "decisionRef").isPresent())
+                        .filter(element -> BpmnDom.extension(element, "decisionRefBinding")
                                 .orElse("latest")
                                 .equals("latest"))
-                        .map(at -> Rule.finding(file, at, "model.latest-decision", Map.of())));
+                        .map(element -> ModelRule.finding(file, element, "model.latest-decision", Map.of())));
     }
 }

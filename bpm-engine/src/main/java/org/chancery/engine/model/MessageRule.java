@@ -5,16 +5,16 @@ import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
 
 /** Requires every element that sends to another case to specify the message and the recipient. */
-final class MessageRule implements Rule {
+final class MessageRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .filter(Messaging::calls)
-                        .filter(at -> Messaging.sending(file, at)
-                                .filter(sending -> !files.personal().contains(sending.recipient()))
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .filter(MessageDeclarations::callsSendHandler)
+                        .filter(element -> MessageDeclarations.parseOutgoing(file, element)
+                                .filter(sending -> !files.personalFields().contains(sending.recipient()))
                                 .isEmpty())
-                        .map(at -> Rule.finding(file, Messaging.holder(at), "model.message", Map.of())));
+                        .map(element -> ModelRule.finding(file, MessageDeclarations.owner(element), "model.message", Map.of())));
     }
 }

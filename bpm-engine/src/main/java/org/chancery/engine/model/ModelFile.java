@@ -3,29 +3,29 @@ package org.chancery.engine.model;
 import java.io.IOException;
 import java.util.Map;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.ModelXml;
+import org.chancery.engine.ModelXmlParser;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 
 /**
- * An XML file of a deployment, parsed by {@link ModelXml}.
+ * An XML file of a deployment, parsed by {@link ModelXmlParser}.
  *
  * @param name the file name
  * @param root the document element
  */
 public record ModelFile(String name, Element root) {
 
-    static final int MAX_DEPTH = ModelXml.MAX_DEPTH;
+    static final int MAX_DEPTH = ModelXmlParser.MAX_DEPTH;
 
     /** The JDK's error code for the nesting limit (java.xml, "JDK-specific XML processing limits"). */
     private static final String TOO_DEEP = "JAXP00010006";
 
     /** Thrown if a file cannot be parsed. */
-    public static final class Unreadable extends Exception {
+    public static final class UnreadableModelException extends Exception {
         private final transient Finding finding;
 
-        private Unreadable(Finding finding, Throwable cause) {
+        private UnreadableModelException(Finding finding, Throwable cause) {
             super(finding.code(), cause);
             this.finding = finding;
         }
@@ -35,15 +35,15 @@ public record ModelFile(String name, Element root) {
         }
     }
 
-    public static ModelFile read(String name, byte[] content) throws Unreadable {
+    public static ModelFile read(String name, byte[] content) throws UnreadableModelException {
         try {
-            return new ModelFile(name, ModelXml.parse(content));
+            return new ModelFile(name, ModelXmlParser.parse(content));
         } catch (SAXParseException e) {
             if (e.getMessage().contains(TOO_DEEP)) {
-                throw new Unreadable(new Finding(name, "", "model.too-deep", Map.of("max", MAX_DEPTH)), e);
+                throw new UnreadableModelException(new Finding(name, "", "model.too-deep", Map.of("max", MAX_DEPTH)), e);
             }
             String code = e.getMessage().contains("DOCTYPE") ? "model.doctype" : "model.malformed";
-            throw new Unreadable(
+            throw new UnreadableModelException(
                     new Finding(
                             name,
                             "",
@@ -51,7 +51,7 @@ public record ModelFile(String name, Element root) {
                             Map.of("line", e.getLineNumber(), "column", e.getColumnNumber(), "reason", e.getMessage())),
                     e);
         } catch (SAXException | IOException e) {
-            throw new Unreadable(
+            throw new UnreadableModelException(
                     new Finding(
                             name,
                             "",

@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
@@ -15,63 +15,63 @@ import org.w3c.dom.Node;
  * Operaton matches elements by local name and prefers another namespace for extension attributes, so it could otherwise
  * execute something that the rules did not check.
  */
-final class NamespaceRule implements Rule {
+final class NamespaceRule implements ModelRule {
 
-    private static final Set<String> REFUSED = Set.of(
+    private static final Set<String> FORBIDDEN_NAMESPACES = Set.of(
             "http://operaton.org/schema/1.0/bpmn", "http://operaton.org/schema/1.0/dmn", "http://activiti.org/bpmn");
 
     /** Diagram interchange namespaces (BPMN 2.0 §12.2), from which the engine reads only coordinates. */
-    private static final Set<String> DRAWING = Set.of(
+    private static final Set<String> DIAGRAM_NAMESPACES = Set.of(
             "http://www.omg.org/spec/BPMN/20100524/DI",
             "http://www.omg.org/spec/DD/20100524/DI",
             "http://www.omg.org/spec/DD/20100524/DC");
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return Stream.concat(
                 files.processes().stream()
-                        .flatMap(file -> Stream.concat(elements(file, file.root()), attributes(file))),
+                        .flatMap(file -> Stream.concat(checkElements(file, file.root()), checkAttributes(file))),
                 files.decisions().stream()
                         .flatMap(file -> Stream.concat(
-                                Bpmn.all(file.root()).flatMap(at -> refused(file, at, at)), attributes(file))));
+                                BpmnDom.walk(file.root()).flatMap(element -> checkNamespace(file, element, element)), checkAttributes(file))));
     }
 
-    private static Stream<Finding> attributes(ModelFile file) {
-        return Bpmn.all(file.root())
-                .flatMap(at -> Bpmn.attributes(at).flatMap(attribute -> refused(file, at, attribute)));
+    private static Stream<Finding> checkAttributes(ModelFile file) {
+        return BpmnDom.walk(file.root())
+                .flatMap(element -> BpmnDom.attributes(element).flatMap(attribute -> checkNamespace(file, element, attribute)));
     }
 
-    private static Stream<Finding> refused(ModelFile file, Element at, Node node) {
-        return REFUSED.contains(String.valueOf(node.getNamespaceURI()))
-                ? Stream.of(finding(file, at, "model.namespace", details(node)))
+    private static Stream<Finding> checkNamespace(ModelFile file, Element element, Node node) {
+        return FORBIDDEN_NAMESPACES.contains(String.valueOf(node.getNamespaceURI()))
+                ? Stream.of(finding(file, element, "model.namespace", details(node)))
                 : Stream.empty();
     }
 
     /** The children of a rejected element are not checked. */
-    private static Stream<Finding> elements(ModelFile file, Element at) {
-        return isInPlace(at)
-                ? Bpmn.children(at).flatMap(child -> elements(file, child))
-                : Stream.of(finding(file, at, code(at), details(at)));
+    private static Stream<Finding> checkElements(ModelFile file, Element element) {
+        return hasExpectedNamespace(element)
+                ? BpmnDom.children(element).flatMap(child -> checkElements(file, child))
+                : Stream.of(finding(file, element, errorCode(element), details(element)));
     }
 
     /** A misplaced extension would be treated as a BPMN element. */
-    private static String code(Element at) {
-        return Bpmn.EXTENSIONS.equals(at.getNamespaceURI()) ? "model.extension-place" : "model.namespace";
+    private static String errorCode(Element element) {
+        return BpmnDom.EXTENSIONS.equals(element.getNamespaceURI()) ? "model.extension-place" : "model.namespace";
     }
 
-    private static boolean isInPlace(Element at) {
-        String namespace = String.valueOf(at.getNamespaceURI());
-        if (!(at.getParentNode() instanceof Element parent)) {
-            return Bpmn.is(at, "definitions");
+    private static boolean hasExpectedNamespace(Element element) {
+        String namespace = String.valueOf(element.getNamespaceURI());
+        if (!(element.getParentNode() instanceof Element parent)) {
+            return BpmnDom.is(element, "definitions");
         }
-        if (Bpmn.EXTENSIONS.equals(parent.getNamespaceURI()) || Bpmn.is(parent, "extensionElements")) {
-            return Bpmn.EXTENSIONS.equals(namespace);
+        if (BpmnDom.EXTENSIONS.equals(parent.getNamespaceURI()) || BpmnDom.is(parent, "extensionElements")) {
+            return BpmnDom.EXTENSIONS.equals(namespace);
         }
-        if (Bpmn.MODEL.equals(parent.getNamespaceURI())) {
-            boolean diagram = "BPMNDiagram".equals(at.getLocalName()) && Bpmn.is(parent, "definitions");
-            return Bpmn.MODEL.equals(namespace) || diagram && DRAWING.contains(namespace);
+        if (BpmnDom.MODEL.equals(parent.getNamespaceURI())) {
+            boolean diagram = "BPMNDiagram".equals(element.getLocalName()) && BpmnDom.is(parent, "definitions");
+            return BpmnDom.MODEL.equals(namespace) || diagram && DIAGRAM_NAMESPACES.contains(namespace);
         }
-        return DRAWING.contains(namespace);
+        return DIAGRAM_NAMESPACES.contains(namespace);
     }
 
     private static Map<String, Object> details(Node node) {

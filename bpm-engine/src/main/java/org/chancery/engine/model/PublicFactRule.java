@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.stream.Stream;
@@ -9,18 +9,18 @@ import org.chancery.engine.form.FormSchema;
 import org.chancery.engine.gate.PublicFacts;
 
 /** Forbids declaring personal fields or reserved variables, such as the applicant, as public facts. */
-final class PublicFactRule implements Rule {
+final class PublicFactRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .filter(at -> Bpmn.isExtension(at, "property")
-                                && PublicFacts.PROPERTY.equals(at.getAttribute("name")))
-                        .flatMap(at -> PublicFacts.names(at.getAttribute("value")).stream()
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .filter(element -> BpmnDom.isExtension(element, "property")
+                                && PublicFacts.PROPERTY.equals(element.getAttribute("name")))
+                        .flatMap(element -> PublicFacts.parseNames(element.getAttribute("value")).stream()
                                 .filter(name -> FormSchema.RESERVED.contains(name)
-                                        || files.personal().contains(name))
+                                        || files.personalFields().contains(name))
                                 .sorted()
-                                .map(name -> finding(file, at, "model.public-fact", Map.of("fact", name)))));
+                                .map(name -> finding(file, element, "model.public-fact", Map.of("fact", name)))));
     }
 }

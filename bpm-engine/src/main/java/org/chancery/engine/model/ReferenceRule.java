@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.standard.Lint;
+import org.chancery.engine.model.lint.BpmnLinter;
 import org.w3c.dom.Element;
 
 /**
@@ -16,65 +16,65 @@ import org.w3c.dom.Element;
  * deployed already. Forms must be referenced by key: for legacy file references, the engine has no version that a
  * record could identify.
  */
-final class ReferenceRule implements Rule {
+final class ReferenceRule implements ModelRule {
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         Set<String> decisions = ids(files.decisions().stream(), "decision");
         Set<String> processes = files.processes().stream()
-                .flatMap(file -> Bpmn.children(file.root()))
-                .filter(at -> Bpmn.is(at, "process") && Lint.isExecutable(at))
-                .map(at -> at.getAttribute("id"))
+                .flatMap(file -> BpmnDom.children(file.root()))
+                .filter(element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element))
+                .map(element -> element.getAttribute("id"))
                 .collect(Collectors.toSet());
         return Stream.concat(
-                missing(files, decisions, processes),
-                files.processes().stream().flatMap(file -> Bpmn.all(file.root()).flatMap(at -> formKeys(file, at))));
+                findMissing(files, decisions, processes),
+                files.processes().stream().flatMap(file -> BpmnDom.walk(file.root()).flatMap(element -> checkFormKeys(file, element))));
     }
 
-    private static Stream<Finding> formKeys(ModelFile file, Element at) {
-        return Bpmn.attributes(at)
+    private static Stream<Finding> checkFormKeys(ModelFile file, Element element) {
+        return BpmnDom.attributes(element)
                 .filter(attribute -> "formKey".equals(attribute.getLocalName()))
-                .map(attribute -> finding(file, at, "model.form-key", Map.of("form", attribute.getNodeValue())));
+                .map(attribute -> finding(file, element, "model.form-key", Map.of("form", attribute.getNodeValue())));
     }
 
-    private static Stream<Finding> missing(Files files, Set<String> decisions, Set<String> processes) {
+    private static Stream<Finding> findMissing(ParsedDeployment files, Set<String> decisions, Set<String> processes) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .flatMap(at -> Stream.of(
-                                        missing(
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .flatMap(element -> Stream.of(
+                                        findMissing(
                                                 file,
-                                                at,
+                                                element,
                                                 "form",
-                                                FormReference.of(at),
+                                                FormReference.of(element),
                                                 files.forms().keySet()),
-                                        missing(file, at, "decision", Bpmn.extension(at, "decisionRef"), decisions),
-                                        called(at)
-                                                .filter(key -> isBoundHere(at)
-                                                        || !files.known().test(key))
+                                        findMissing(file, element, "decision", BpmnDom.extension(element, "decisionRef"), decisions),
+                                        calledElement(element)
+                                                .filter(key -> hasDeploymentBinding(element)
+                                                        || !files.isDeployed().test(key))
                                                 .flatMap(key ->
-                                                        missing(file, at, "process", Optional.of(key), processes)))
+                                                        findMissing(file, element, "process", Optional.of(key), processes)))
                                 .flatMap(Optional::stream)));
     }
 
-    private static Optional<String> called(Element at) {
-        return Bpmn.is(at, "callActivity") ? Optional.of(at.getAttribute("calledElement")) : Optional.empty();
+    private static Optional<String> calledElement(Element element) {
+        return BpmnDom.is(element, "callActivity") ? Optional.of(element.getAttribute("calledElement")) : Optional.empty();
     }
 
     /** With this binding, the engine searches only the same deployment. */
-    private static boolean isBoundHere(Element call) {
-        return Bpmn.extension(call, "calledElementBinding").orElse("").equals("deployment");
+    private static boolean hasDeploymentBinding(Element call) {
+        return BpmnDom.extension(call, "calledElementBinding").orElse("").equals("deployment");
     }
 
-    private static Optional<Finding> missing(
-            ModelFile file, Element at, String kind, Optional<String> key, Set<String> present) {
+    private static Optional<Finding> findMissing(
+            ModelFile file, Element element, String kind, Optional<String> key, Set<String> present) {
         return key.filter(name -> !present.contains(name))
-                .map(name -> finding(file, at, "model.missing-" + kind, Map.of("key", name)));
+                .map(name -> finding(file, element, "model.missing-" + kind, Map.of("key", name)));
     }
 
     private static Set<String> ids(Stream<ModelFile> files, String localName) {
-        return files.flatMap(file -> Bpmn.all(file.root()))
-                .filter(at -> localName.equals(at.getLocalName()))
-                .map(at -> at.getAttribute("id"))
+        return files.flatMap(file -> BpmnDom.walk(file.root()))
+                .filter(element -> localName.equals(element.getLocalName()))
+                .map(element -> element.getAttribute("id"))
                 .collect(Collectors.toSet());
     }
 }

@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Set;
@@ -13,10 +13,10 @@ import org.w3c.dom.Element;
  * Forbids a model to set the applicant, organisation or case number variables in any scope; they are written only on
  * submission. Passing them on under the same name is allowed.
  */
-final class ReservedNameRule implements Rule {
+final class ReservedNameRule implements ModelRule {
 
     /** Attributes that name a variable which the engine then writes. */
-    private static final Set<String> WRITING = Set.of(
+    private static final Set<String> OUTPUT_ATTRIBUTES = Set.of(
             "resultVariable",
             "resultVariableName",
             "elementVariable",
@@ -26,39 +26,39 @@ final class ReservedNameRule implements Rule {
             "escalationCodeVariable");
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.all(file.root())
-                        .flatMap(at -> Stream.concat(
-                                written(at)
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .flatMap(element -> Stream.concat(
+                                writtenVariables(element)
                                         .filter(FormSchema.RESERVED::contains)
-                                        .map(name -> finding(file, at, "model.reserved-name", Map.of("name", name))),
-                                businessKey(file, at))));
+                                        .map(name -> finding(file, element, "model.reserved-name", Map.of("name", name))),
+                                checkBusinessKey(file, element))));
     }
 
     /** The business key is the case number. Set on another process, it would identify a different case. */
-    private static Stream<Finding> businessKey(ModelFile file, Element at) {
-        return Bpmn.attributes(at)
+    private static Stream<Finding> checkBusinessKey(ModelFile file, Element element) {
+        return BpmnDom.attributes(element)
                 .filter(attribute -> "businessKey".equals(attribute.getLocalName()))
-                .map(attribute -> finding(file, at, "model.business-key", Map.of("key", attribute.getNodeValue())));
+                .map(attribute -> finding(file, element, "model.business-key", Map.of("key", attribute.getNodeValue())));
     }
 
-    private static Stream<String> written(Element at) {
-        Stream<String> attributes = WRITING.stream()
+    private static Stream<String> writtenVariables(Element element) {
+        Stream<String> attributes = OUTPUT_ATTRIBUTES.stream()
                 .sorted()
-                .flatMap(name -> Stream.concat(Bpmn.extension(at, name).stream(), Stream.of(at.getAttribute(name))));
-        return Stream.concat(attributes, parameters(at)).map(String::strip);
+                .flatMap(name -> Stream.concat(BpmnDom.extension(element, name).stream(), Stream.of(element.getAttribute(name))));
+        return Stream.concat(attributes, parameters(element)).map(String::strip);
     }
 
-    private static Stream<String> parameters(Element at) {
-        return switch (String.valueOf(at.getLocalName())) {
-            case "inputParameter", "outputParameter" -> Stream.of(at.getAttribute("name"));
+    private static Stream<String> parameters(Element element) {
+        return switch (String.valueOf(element.getLocalName())) {
+            case "inputParameter", "outputParameter" -> Stream.of(element.getAttribute("name"));
             case "in", "out" ->
-                at.getAttribute("source").equals(at.getAttribute("target")) && !at.hasAttribute("sourceExpression")
+                element.getAttribute("source").equals(element.getAttribute("target")) && !element.hasAttribute("sourceExpression")
                         ? Stream.empty()
-                        : Stream.of(at.getAttribute("target"));
-            case "formField" -> Stream.of(at.getAttribute("id"));
-            case "inputDataItem" -> Stream.of(at.getAttribute("name"));
+                        : Stream.of(element.getAttribute("target"));
+            case "formField" -> Stream.of(element.getAttribute("id"));
+            case "inputDataItem" -> Stream.of(element.getAttribute("name"));
             default -> Stream.empty();
         };
     }

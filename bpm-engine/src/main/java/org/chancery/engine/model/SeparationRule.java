@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import org.w3c.dom.Element;
  * Requires separation-of-duties and correction notice declarations to be enforceable. A typo would silently disable
  * them.
  */
-public final class SeparationRule implements Rule {
+public final class SeparationRule implements ModelRule {
 
     /**
      * Extension property of a step: the steps that a different person must perform, as {@code ID} or
@@ -31,11 +31,11 @@ public final class SeparationRule implements Rule {
     SeparationRule() {}
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         return files.processes().stream()
-                .flatMap(file -> Bpmn.children(file.root())
-                        .flatMap(process -> Bpmn.all(process)
-                                .filter(at -> Bpmn.isExtension(at, "property"))
+                .flatMap(file -> BpmnDom.children(file.root())
+                        .flatMap(process -> BpmnDom.walk(process)
+                                .filter(at -> BpmnDom.isExtension(at, "property"))
                                 .flatMap(property -> check(file, process, property))));
     }
 
@@ -43,11 +43,11 @@ public final class SeparationRule implements Rule {
         String value = property.getAttribute("value");
         String code = switch (property.getAttribute("name")) {
             case SEPARATE_FROM ->
-                fits(process, property, SeparationRule::isOfficial, SeparationRule::isOfficial)
+                isValid(process, property, SeparationRule::isStaffTask, SeparationRule::isStaffTask)
                         ? ""
                         : "model.separate-from";
             case DEFECTS_NOTICE ->
-                fits(process, property, SeparationRule::isTask, SeparationRule::isApplicants)
+                isValid(process, property, SeparationRule::isTask, SeparationRule::isApplicantTask)
                         ? ""
                         : "model.defects-notice";
             default -> "";
@@ -55,18 +55,18 @@ public final class SeparationRule implements Rule {
         return code.isEmpty() ? Stream.empty() : Stream.of(finding(file, property, code, Map.of("value", value)));
     }
 
-    private static boolean fits(
-            Element process, Element property, Predicate<Element> holder, Predicate<Element> named) {
-        Set<String> ids = PublicFacts.names(property.getAttribute("value"));
+    private static boolean isValid(
+            Element process, Element property, Predicate<Element> validOwner, Predicate<Element> validTarget) {
+        Set<String> ids = PublicFacts.parseNames(property.getAttribute("value"));
         return !ids.isEmpty()
-                && find(process, Bpmn.holderOf(property)).filter(holder).isPresent()
+                && find(process, BpmnDom.ownerId(property)).filter(validOwner).isPresent()
                 && ids.stream()
-                        .filter(id -> !SeparationAcross.answersFor(property, id))
-                        .allMatch(id -> find(process, id).filter(named).isPresent());
+                        .filter(id -> !CrossProcessSeparationCheck.isCrossProcessReference(property, id))
+                        .allMatch(id -> find(process, id).filter(validTarget).isPresent());
     }
 
     static Optional<Element> find(Element process, String id) {
-        return Bpmn.all(process).filter(at -> id.equals(at.getAttribute("id"))).findFirst();
+        return BpmnDom.walk(process).filter(at -> id.equals(at.getAttribute("id"))).findFirst();
     }
 
     private static boolean isTask(Element element) {
@@ -74,14 +74,14 @@ public final class SeparationRule implements Rule {
     }
 
     /** Returns whether an identified person performs the step for the office: a group's task or an external task. */
-    static boolean isOfficial(Element element) {
-        return Bpmn.is(element, "userTask")
-                ? !isApplicants(element)
-                : isTask(element) && Bpmn.extension(element, "type").equals(Optional.of("external"));
+    static boolean isStaffTask(Element element) {
+        return BpmnDom.is(element, "userTask")
+                ? !isApplicantTask(element)
+                : isTask(element) && BpmnDom.extension(element, "type").equals(Optional.of("external"));
     }
 
-    private static boolean isApplicants(Element element) {
-        return Bpmn.is(element, "userTask")
-                && Bpmn.extension(element, "candidateGroups").isEmpty();
+    private static boolean isApplicantTask(Element element) {
+        return BpmnDom.is(element, "userTask")
+                && BpmnDom.extension(element, "candidateGroups").isEmpty();
     }
 }

@@ -1,6 +1,6 @@
 package org.chancery.engine.model;
 
-import static org.chancery.engine.model.Rule.finding;
+import static org.chancery.engine.model.ModelRule.finding;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,61 +12,61 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.chancery.engine.EngineException.ModelRefused.Finding;
-import org.chancery.engine.model.standard.Lint;
+import org.chancery.engine.model.lint.BpmnLinter;
 import org.w3c.dom.Element;
 
 /**
  * Requires each message to start at most one process, new or deployed. The engine detects this only while deploying.
  */
-final class StartMessageRule implements Rule {
+final class StartMessageRule implements ModelRule {
 
     private record Start(ModelFile file, String process, Element event, String message) {}
 
-    private final Function<String, Optional<String>> begun;
+    private final Function<String, Optional<String>> processStartedBy;
 
-    /** @param begun maps a message name to the key of the deployed process that it starts */
-    StartMessageRule(Function<String, Optional<String>> begun) {
-        this.begun = begun;
+    /** @param processStartedBy maps a message name to the key of the deployed process that it starts */
+    StartMessageRule(Function<String, Optional<String>> processStartedBy) {
+        this.processStartedBy = processStartedBy;
     }
 
     @Override
-    public Stream<Finding> check(Files files) {
+    public Stream<Finding> check(ParsedDeployment files) {
         Set<String> replaced = files.processes().stream()
                 .flatMap(StartMessageRule::processes)
                 .map(process -> process.getAttribute("id"))
                 .collect(Collectors.toSet());
-        Map<String, String> takers = new HashMap<>();
+        Map<String, String> owners = new HashMap<>();
         List<Finding> findings = new ArrayList<>();
         files.processes().stream().flatMap(StartMessageRule::starts).forEach(start -> {
-            String taker = takers.computeIfAbsent(
+            String owner = owners.computeIfAbsent(
                     start.message(),
-                    name -> begun.apply(name)
+                    name -> processStartedBy.apply(name)
                             .filter(key -> !replaced.contains(key))
                             .orElse(start.process()));
-            if (!taker.equals(start.process())) {
+            if (!owner.equals(start.process())) {
                 findings.add(finding(
                         start.file(),
                         start.event(),
                         "model.start-message",
-                        Map.of("name", start.message(), "process", taker)));
+                        Map.of("name", start.message(), "process", owner)));
             }
         });
         return findings.stream();
     }
 
     private static Stream<Element> processes(ModelFile file) {
-        return Bpmn.children(file.root()).filter(at -> Bpmn.is(at, "process") && Lint.isExecutable(at));
+        return BpmnDom.children(file.root()).filter(element -> BpmnDom.is(element, "process") && BpmnLinter.isExecutable(element));
     }
 
     private static Stream<Start> starts(ModelFile file) {
         Map<String, String> names = new HashMap<>();
-        Bpmn.children(file.root())
-                .filter(at -> Bpmn.is(at, "message") && !at.getAttribute("name").isEmpty())
-                .forEach(at -> names.put(at.getAttribute("id"), at.getAttribute("name")));
+        BpmnDom.children(file.root())
+                .filter(element -> BpmnDom.is(element, "message") && !element.getAttribute("name").isEmpty())
+                .forEach(element -> names.put(element.getAttribute("id"), element.getAttribute("name")));
         return processes(file)
-                .flatMap(process -> Bpmn.children(process)
-                        .filter(at -> Bpmn.is(at, "startEvent"))
-                        .flatMap(event -> Bpmn.children(event)
+                .flatMap(process -> BpmnDom.children(process)
+                        .filter(element -> BpmnDom.is(element, "startEvent"))
+                        .flatMap(event -> BpmnDom.children(event)
                                 .flatMap(definition ->
                                         Stream.ofNullable(names.get(definition.getAttribute("messageRef"))))
                                 .map(name -> new Start(file, process.getAttribute("id"), event, name))));

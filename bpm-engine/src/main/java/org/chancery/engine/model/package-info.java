@@ -9,7 +9,7 @@
  *       key. Reference it with {@code camunda:formRef="key" camunda:formRefBinding="deployment"}, not
  *       {@code camunda:formKey}.
  *   <li>A process must conform to BPMN 2.0.2 and use nothing that the engine would ignore; see
- *       {@link org.chancery.engine.model.standard}. Every path must lead to an end event.
+ *       {@link org.chancery.engine.model.lint}. Every path must lead to an end event.
  *   <li>Elements may be nested 100 deep, and an expression may have 1,000 characters.
  *   <li>{@code errorRef} must be the id of an {@code <error>} in the same file. {@code camunda:in businessKey} is
  *       rejected, because a called process belongs to its caller's case.
@@ -22,7 +22,7 @@
  *   <li>FEEL conditions ({@code language="feel"}) and decisions must not use {@code now()}, {@code today()},
  *       {@code random number()}, {@code uuid()} or external functions, which cannot be replayed.
  *   <li>Rules of a decision table must not overlap under {@code UNIQUE}, or overlap with different outputs under
- *       {@code ANY}. Cells must match their column's type; see {@link org.chancery.engine.table}.
+ *       {@code ANY}. Cells must match their column's type; see {@link org.chancery.engine.dmnanalysis}.
  *   <li>Map the outputs of a multi-output decision individually: {@code <camunda:outputParameter
  *       name="reason"><camunda:script scriptFormat="feel">decisionResult[1].reason}.
  *   <li>A user task needs a form, and either {@code camunda:candidateGroups="amr"} (one organisation code) or {@code
@@ -46,8 +46,8 @@
  *       buffered until the target case waits for that message name or ends. On the receiving element,
  *       {@code messageFields} lists the accepted variables; {@code sender} is the sending case's number. A user who can
  *       enter a recipient can address any case, so the receiving model must decide which senders to trust.
- *   <li>A service task or send task may call a {@link org.chancery.engine.model.Template}, configured by extension
- *       properties: {@code ${startLegalClock}} ({@code promised} and {@code statutory} in working days,
+ *   <li>A service task or send task may call a {@link org.chancery.engine.model.TemplateHandler}, configured by
+ *       extension properties: {@code ${startLegalClock}} ({@code promised} and {@code statutory} in working days,
  *       {@code office}), {@code ${issue}} ({@code register}, {@code prefix}, {@code numberIn}) or {@code ${notify}}
  *       ({@code status}). An external task with the topic {@code twin-read} needs a {@code purpose}.
  *   <li>A process whose extension property {@code exOfficio} is {@code true} has no start form and no applicant tasks.

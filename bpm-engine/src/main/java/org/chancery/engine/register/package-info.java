@@ -1,2 +1,2 @@
-/** The gated tables behind {@link org.chancery.engine.Registers}. */
+/** The gated tables behind {@link org.chancery.engine.RegisterStore}. */
 package org.chancery.engine.register;

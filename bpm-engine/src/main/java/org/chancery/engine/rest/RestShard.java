@@ -1,18 +1,18 @@
 package org.chancery.engine.rest;
 
-import org.chancery.engine.Tasks;
-import org.chancery.engine.model.DeployedFiles;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.model.DeploymentResourceCache;
 import org.operaton.bpm.engine.ProcessEngine;
 
 /** The components that serve REST requests for one shard. */
-public record RestShard(ProcessEngine engine, Tasks tasks, DeployedFiles files) {
+public record RestShard(ProcessEngine engine, UserTaskService tasks, DeploymentResourceCache files) {
 
-    public RestShard(ProcessEngine engine, Tasks tasks) {
-        this(engine, tasks, new DeployedFiles(engine.getRepositoryService()));
+    public RestShard(ProcessEngine engine, UserTaskService tasks) {
+        this(engine, tasks, new DeploymentResourceCache(engine.getRepositoryService()));
     }
 
     /** Clears the cached models, in case they were read from corrupt rows. */
-    public void forget() {
-        files.forget();
+    public void clearCache() {
+        files.clear();
     }
 }

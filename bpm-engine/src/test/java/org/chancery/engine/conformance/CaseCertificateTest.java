@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class CaseCertificateTest {
 
-    private static CaseJudgement judgement(Optional<Instant> ended, List<Finding> findings) {
-        return new CaseJudgement("case", Optional.of(new ModelRef("est", 3, "hash")), 5, 9, 21, ended, findings);
+    private static CaseConformance conformance(Optional<Instant> ended, List<CheckerFinding> findings) {
+        return new CaseConformance("case", Optional.of(new ModelRef("est", 3, "hash")), 5, 9, 21, ended, findings);
     }
 
-    private static String statement(List<Finding> findings) {
-        CaseJudgement judgement = judgement(Optional.of(Instant.parse("2026-11-23T08:00:00Z")), findings);
+    private static String statement(List<CheckerFinding> findings) {
+        CaseConformance conformance = conformance(Optional.of(Instant.parse("2026-11-23T08:00:00Z")), findings);
         return new String(
-                CaseCertificate.of("log.example", 10, "root", judgement)
+                CaseCertificate.of("log.example", 10, "root", conformance)
                         .orElseThrow()
                         .statement(),
                 StandardCharsets.UTF_8);
@@ -35,13 +35,13 @@ class CaseCertificateTest {
     }
 
     @Test
-    void saysWhereItDidNotAndWhatCouldNotBeJudged() {
-        Finding deviation = new Finding(
-                Finding.Kind.DEVIATION, "case", 7, 2, "decided", "wrong-flow", Map.of("taken", "a", "expected", "b"));
-        Finding unjudged =
-                new Finding(Finding.Kind.NOT_JUDGED, "case", 6, 1, "check", "withheld", Map.of("facts", "x"));
-        assertThat(statement(List.of(unjudged))).contains("\"verdict\":\"not-judged\"");
-        assertThat(statement(List.of(unjudged, deviation)))
+    void listsDeviationsAndUncheckedSteps() {
+        CheckerFinding deviation = new CheckerFinding(
+                CheckerFinding.Kind.DEVIATION, "case", 7, 2, "decided", "wrong-flow", Map.of("taken", "a", "expected", "b"));
+        CheckerFinding unchecked =
+                new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, "case", 6, 1, "check", "withheld", Map.of("facts", "x"));
+        assertThat(statement(List.of(unchecked))).contains("\"verdict\":\"not-judged\"");
+        assertThat(statement(List.of(unchecked, deviation)))
                 .contains(
                         "\"verdict\":\"deviated\"",
                         "\"deviations\":[{\"code\":\"wrong-flow\",\"details\":{\"expected\":\"b\",\"taken\":\"a\"},"
@@ -50,10 +50,10 @@ class CaseCertificateTest {
     }
 
     @Test
-    void noneIsDueBeforeTheEndAndNoneSpeaksForATreeWithoutTheCase() {
-        CaseJudgement open = judgement(Optional.empty(), List.of());
+    void certificateNeedsAnEndedCaseWithinTheTree() {
+        CaseConformance open = conformance(Optional.empty(), List.of());
         assertThat(CaseCertificate.of("log.example", 10, "root", open)).isEmpty();
-        CaseJudgement ended = judgement(Optional.of(Instant.EPOCH), List.of());
+        CaseConformance ended = conformance(Optional.of(Instant.EPOCH), List.of());
         assertThatThrownBy(() -> CaseCertificate.of("log.example", 9, "root", ended))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -20,27 +20,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that decisions pass results on as in the engine: within one evaluation, and only from matched rules. */
 class DecisionChainsTest {
 
-    private static Office office;
+    private static ScriptedEngineFixture fixture;
 
     /** The fee requires the risk, which requires the base. The fee table reads both. */
     @BeforeAll
     static void open() throws Exception {
-        office = new Office();
-        office.deploy(
+        fixture = new ScriptedEngineFixture();
+        fixture.deploy(
                 "fee.dmn",
                 "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'"
                         + " xmlns:camunda='http://camunda.org/schema/1.0/dmn' id='fees' name='fees' namespace='n'>"
                         + decision("fee", "risk", "risk, base", "&gt; 20", 100)
                         + decision("risk", "base", "x", "&gt; 5", 30) + decision("base", "", "x", "&gt; 5", 7)
                         + "</definitions>");
-        office.deploy("charged.bpmn", Sketch.of("charged", "x, fee, risk, base", """
+        fixture.deploy("charged.bpmn", ProcessModelBuilder.of("charged", "x, fee, risk, base", """
                 start s
                 rule d decision=fee into=fee
                 end e
                 s -> d
                 d -> e
                 """));
-        office.deploy("twice.bpmn", Sketch.of("twice", "x, fee, risk, base", """
+        fixture.deploy("twice.bpmn", ProcessModelBuilder.of("twice", "x, fee, risk, base", """
                 start s
                 rule d decision=fee into=fee multi=2 sequential
                 end e
@@ -51,7 +51,7 @@ class DecisionChainsTest {
 
     @AfterAll
     static void close() {
-        office.close();
+        fixture.close();
     }
 
     /** Builds a decision table with one rule. */
@@ -63,12 +63,12 @@ class DecisionChainsTest {
                         + "'/></informationRequirement>";
         return "<decision id='" + id + "' name='" + id + "' camunda:historyTimeToLive='P1D'>" + requirement
                 + "<decisionTable id='t" + id + "' hitPolicy='FIRST'>"
-                + each(
+                + concatenate(
                         inputs,
                         name -> "<input id='i" + id + name + "' label='" + name + "'><inputExpression id='e" + id + name
                                 + "'><text>" + name + "</text></inputExpression></input>")
                 + "<output id='o" + id + "' name='" + id + "' typeRef='integer'/><rule id='r" + id + "'>"
-                + each(
+                + concatenate(
                         inputs,
                         name -> "<inputEntry id='c" + id + name + "'><text>"
                                 + (name.equals(inputs.getFirst()) ? condition : "-") + "</text></inputEntry>")
@@ -76,41 +76,41 @@ class DecisionChainsTest {
                 + "</text></outputEntry></rule></decisionTable></decision>";
     }
 
-    private static String each(List<String> names, UnaryOperator<String> text) {
+    private static String concatenate(List<String> names, UnaryOperator<String> text) {
         return names.stream().map(text).collect(Collectors.joining());
     }
 
     /** With 7 both required tables match, including the indirectly required one; with 1 neither does. */
     @ParameterizedTest
     @ValueSource(ints = {7, 1})
-    void whatNoRowAnswersKeepsItsValueOfBefore(int x) throws IOException {
-        List<Leaf> before = office.all();
-        Forger made = new Forger(office.run("charged", Map.of("x", x, "risk", 25, "base", 3)));
+    void outputWithoutAMatchKeepsItsPreviousValue(int x) throws IOException {
+        List<Leaf> before = fixture.leaves();
+        RecordForger made = new RecordForger(fixture.run("charged", Map.of("x", x, "risk", 25, "base", 3)));
         JsonNode inputs = made.decisions().getLast().get("inputs");
         assertThat(Stream.of("risk", "base").map(name -> inputs.get(name).asInt()))
                 .as("what the engine does")
                 .isEqualTo(x == 7 ? List.of(30, 7) : List.of(25, 3));
-        assertThat(ConstructsTest.judge(office, before, made.written()).findings())
+        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).findings())
                 .isEmpty();
     }
 
     @Test
-    void aSecondEvaluationDoesNotRestOnTheFirst() throws IOException {
-        List<Leaf> before = office.all();
-        Forger made = new Forger(office.run("twice", Map.of("x", 7)));
+    void secondEvaluationDoesNotRestOnTheFirst() throws IOException {
+        List<Leaf> before = fixture.leaves();
+        RecordForger made = new RecordForger(fixture.run("twice", Map.of("x", 7)));
         assertThat(made.decisions())
-                .extracting(told -> told.get("key").asText())
+                .extracting(recorded -> recorded.get("key").asText())
                 .containsExactly("base", "risk", "fee", "base", "risk", "fee");
-        assertThat(ConstructsTest.judge(office, before, made.written()).findings())
+        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).findings())
                 .isEmpty();
-        ArrayNode told = (ArrayNode) made.records().getLast().get("transitions");
-        for (int at = told.size() - 1; at >= 0; at--) {
-            if (told.get(at).at("/decision/key").asText().equals("risk")) {
-                told.remove(at);
+        ArrayNode recorded = (ArrayNode) made.records().getLast().get("transitions");
+        for (int at = recorded.size() - 1; at >= 0; at--) {
+            if (recorded.get(at).at("/decision/key").asText().equals("risk")) {
+                recorded.remove(at);
                 break;
             }
         }
-        assertThat(ConstructsTest.judge(office, before, made.written()).deviations())
+        assertThat(BpmnConstructConformanceTest.checkLastCase(fixture, before, made.toBytes()).deviations())
                 .filteredOn(finding -> finding.code().equals("decision-missing"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.details()).containsEntry("decision", "risk"));

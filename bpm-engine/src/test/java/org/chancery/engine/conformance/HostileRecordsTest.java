@@ -16,9 +16,9 @@ class HostileRecordsTest {
     private static final String RECORD =
             "{'v':3,'kind':'case','time':'2026-11-24T01:00:00Z','case':'c1','transitions':[%s]}";
 
-    private static List<Finding> found(String record) {
-        Conformance judge = new Conformance(hash -> Optional.empty());
-        return judge.read(0, record.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    private static List<CheckerFinding> check(String record) {
+        LedgerConformance checker = new LedgerConformance(hash -> Optional.empty());
+        return checker.read(0, record.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
     }
 
     private static String step(String members) {
@@ -27,7 +27,7 @@ class HostileRecordsTest {
 
     @Test
     void anOrdinaryOneIsRead() {
-        assertThat(found(step(",'facts':{'x':1.5,'y':12345678901234567890}"))).isEmpty();
+        assertThat(check(step(",'facts':{'x':1.5,'y':12345678901234567890}"))).isEmpty();
     }
 
     @ParameterizedTest
@@ -38,16 +38,16 @@ class HostileRecordsTest {
                 ",'facts':{'x':1},'facts':{'x':2}",
                 ",'type':'cancelled'"
             })
-    void whatCannotBeReadInOneWayIsNotJudged(String members) {
-        assertThat(found(step(members))).singleElement().satisfies(finding -> {
+    void ambiguousRecordIsNotChecked(String members) {
+        assertThat(check(step(members))).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("unreadable");
             assertThat(finding.caseName()).isEqualTo("c1");
         });
     }
 
     @Test
-    void nothingStandsBehindARecord() {
-        assertThat(found(RECORD.formatted("") + "{}"))
+    void trailingContentIsRejected() {
+        assertThat(check(RECORD.formatted("") + "{}"))
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.caseName()).isEqualTo("c1"));
     }
@@ -55,8 +55,8 @@ class HostileRecordsTest {
     /** When signed, these names would collide with those of other cases. */
     @ParameterizedTest
     @ValueSource(strings = {"a\\ud800b", "a b", "a\\u0001b", "a\\u2028b"})
-    void aNameThatIsSignedAsAnotherIsNone(String name) {
-        assertThat(found(RECORD.formatted("").replace("'c1'", "'" + name + "'")))
+    void nameThatIsSignedAsAnotherIsNone(String name) {
+        assertThat(check(RECORD.formatted("").replace("'c1'", "'" + name + "'")))
                 .singleElement()
                 .satisfies(finding -> {
                     assertThat(finding.code()).isEqualTo("unreadable");
@@ -65,30 +65,30 @@ class HostileRecordsTest {
     }
 
     @Test
-    void aKindOfStepThatNobodyKnowsIsNotLawful() {
+    void unknownTransitionTypeIsNotConformant() {
         String model = "'process':'p','version':1,'model':'x'";
-        byte[] bpmn = Sketch.of("p", "", """
+        byte[] bpmn = ProcessModelBuilder.of("p", "", """
                 start s
                 user a
                 end e
                 s -> a
                 a -> e
                 """).getBytes(StandardCharsets.UTF_8);
-        Conformance judge = new Conformance(hash -> Optional.of(bpmn));
+        LedgerConformance checker = new LedgerConformance(hash -> Optional.of(bpmn));
         List<String> records = List.of(
                 "{'type':'deployed'," + model + "}",
                 "{'type':'started','element':'p'," + model + "},{'type':'passed','element':'s'," + model
                         + ",'flows':['s-a']},{'type':'started','element':'a','instance':'a1'," + model + "}",
                 "{'type':'entered'}",
                 "{'type':'beamed','element':'a'}");
-        List<Finding> found = List.of();
+        List<CheckerFinding> found = List.of();
         for (int leaf = 0; leaf < records.size(); leaf++) {
             assertThat(found).isEmpty();
-            String record = RECORD.formatted(records.get(leaf).replace("'x'", "'" + Library.hash(bpmn) + "'"));
-            found = judge.read(leaf, record.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            String record = RECORD.formatted(records.get(leaf).replace("'x'", "'" + VerifiedModelCache.hash(bpmn) + "'"));
+            found = checker.read(leaf, record.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         }
         assertThat(found).singleElement().satisfies(finding -> {
-            assertThat(finding.kind()).isEqualTo(Finding.Kind.NOT_JUDGED);
+            assertThat(finding.kind()).isEqualTo(CheckerFinding.Kind.NOT_JUDGED);
             assertThat(finding.details()).isEqualTo(Map.of("facts", "beamed"));
         });
     }

@@ -27,68 +27,68 @@ class RandomWalksPropertyTest {
     private Path temp;
 
     @Test
-    void whateverTheEngineDoesIsLawful() throws Exception {
+    void whateverTheEngineDoesIsConformant() throws Exception {
         long seed = TestSeed.get();
         Random random = new Random(seed);
         int ended = 0;
         int all = 0;
-        try (Wanderer wanderer = new Wanderer()) {
-            for (Construct construct : Construct.all()) {
-                construct.calls().ifPresent(called -> wanderer.deploy(file("called", Sketch.of("called", "", called))));
-                byte[] text = Sketch.of(construct.name(), construct.facts(), construct.sketch())
+        try (RandomCaseWalker walker = new RandomCaseWalker()) {
+            for (BpmnConstructExample construct : BpmnConstructExample.all()) {
+                construct.calls().ifPresent(called -> walker.deploy(file("called", ProcessModelBuilder.of("called", "", called))));
+                byte[] text = ProcessModelBuilder.of(construct.name(), construct.facts(), construct.sketch())
                         .getBytes(StandardCharsets.UTF_8);
-                String process = wanderer.deploy(Map.of(construct.name() + ".bpmn", text))
+                String process = walker.deploy(Map.of(construct.name() + ".bpmn", text))
                         .getFirst();
-                ForeignModel model = new ForeignModel(text);
+                AdaptedThirdPartyModel model = new AdaptedThirdPartyModel(text);
                 for (int i = 0; i < WALKS; i++) {
-                    Map<String, Object> values = model.values(random);
-                    Wanderer.Walk walk =
-                            wanderer.walk(process, values, codes(model, "error"), codes(model, "escalation"), random);
+                    Map<String, Object> values = model.randomValues(random);
+                    RandomCaseWalker.Walk walk =
+                            walker.walk(process, values, codes(model, "error"), codes(model, "escalation"), random);
                     assertThat(walk.started()).as(construct + " " + walk).isTrue();
-                    assertThat(wanderer.judgements())
+                    assertThat(walker.newResults())
                             .as(construct + " with " + values + ", " + walk + ", seed " + seed)
-                            .allSatisfy(judged -> {
-                                assertThat(judged.deviations()).isEmpty();
-                                assertThat(judged.notJudged()).isEmpty();
-                                assertThat(judged.ended().isPresent()).isEqualTo(walk.ended());
+                            .allSatisfy(result -> {
+                                assertThat(result.deviations()).isEmpty();
+                                assertThat(result.unchecked()).isEmpty();
+                                assertThat(result.ended().isPresent()).isEqualTo(walk.ended());
                             });
-                    wanderer.clear();
+                    walker.clear();
                     ended += walk.ended() ? 1 : 0;
                     all++;
                 }
-                wanderer.undeploy();
+                walker.undeploy();
             }
-            restartsChangeNothing(wanderer.told(), wanderer.texts(), random, seed);
+            assertRestartsChangeNothing(walker.publicRecords(), walker.texts(), random, seed);
         }
         System.out.println("RandomWalksPropertyTest: " + all + " cases, " + ended + " to their end");
         assertThat(ended).isGreaterThan(all / 2);
     }
 
     /** Uses the log of the walks, corrupted as by a malicious leader. */
-    private void restartsChangeNothing(List<byte[]> told, ModelTexts texts, Random random, long seed)
+    private void assertRestartsChangeNothing(List<byte[]> records, ModelFileSource texts, Random random, long seed)
             throws IOException {
-        List<byte[]> log = new ArrayList<>(told);
-        Set<String> hidden = Liar.lie(log, random);
-        ModelTexts some = hash -> hidden.contains(hash) ? Optional.empty() : texts.byHash(hash);
-        Conformance plain = new Conformance(some);
+        List<byte[]> log = new ArrayList<>(records);
+        Set<String> hidden = RandomLogCorrupter.corrupt(log, random);
+        ModelFileSource some = hash -> hidden.contains(hash) ? Optional.empty() : texts.findByHash(hash);
+        LedgerConformance plain = new LedgerConformance(some);
         for (int leaf = 0; leaf < log.size(); leaf++) {
             plain.read(leaf, log.get(leaf));
         }
-        List<String> cases = plain.all().stream().map(CaseJudgement::caseName).toList();
-        Restarts restarts = new Restarts(temp, log, some, cases, random);
-        Restarts.Said expected = restarts.inOneGo();
+        List<String> cases = plain.allResults().stream().map(CaseConformance::caseName).toList();
+        WitnessRestartFixture restarts = new WitnessRestartFixture(temp, log, some, cases, random);
+        WitnessRestartFixture.Result expected = restarts.runWithoutRestarts();
         assertThat(expected.findings().getLast().lines()).hasSizeGreaterThan(5);
         assertThat(expected.certificates()).hasSizeGreaterThan(20);
-        assertThat(expected.cases().values()).containsExactlyInAnyOrderElementsOf(plain.all());
-        int before = restarts.beginnings();
-        for (Restarts.Stop stop : Restarts.Stop.values()) {
-            for (int present : new int[] {1, 20}) {
-                assertThat(restarts.stopped(stop + " " + present, stop, present, random))
-                        .as("%s, %d cases in memory, seed %d", stop, present, seed)
+        assertThat(expected.cases().values()).containsExactlyInAnyOrderElementsOf(plain.allResults());
+        int before = restarts.fullReads();
+        for (WitnessRestartFixture.StopMode stop : WitnessRestartFixture.StopMode.values()) {
+            for (int cachedCases : new int[] {1, 20}) {
+                assertThat(restarts.runWithRestarts(stop + " " + cachedCases, stop, cachedCases, random))
+                        .as("%s, %d cases in memory, seed %d", stop, cachedCases, seed)
                         .isEqualTo(expected);
             }
-            if (stop == Restarts.Stop.CLOSED) {
-                assertThat(restarts.beginnings() - before)
+            if (stop == WitnessRestartFixture.StopMode.CLOSED) {
+                assertThat(restarts.fullReads() - before)
                         .as("the log is read from its first entry on by each of the two once, seed %d", seed)
                         .isEqualTo(2);
             }
@@ -96,14 +96,14 @@ class RandomWalksPropertyTest {
         System.out.println("RandomWalksPropertyTest: " + log.size() + " entries judged with restarts, "
                 + expected.findings().getLast().lines().count() + " findings, "
                 + expected.certificates().size() + " certificates, read from the first on "
-                + restarts.beginnings() + " times");
+                + restarts.fullReads() + " times");
     }
 
     private static Map<String, byte[]> file(String name, String text) {
         return Map.of(name + ".bpmn", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static Set<String> codes(ForeignModel model, String kind) {
+    private static Set<String> codes(AdaptedThirdPartyModel model, String kind) {
         return model.codes(kind, kind + "Code");
     }
 }

@@ -16,17 +16,17 @@ import org.junit.jupiter.api.Test;
 /** Tests that required decisions come from the same file and the same evaluation. */
 class RequiredDecisionsTest {
 
-    private static final String OLD = file(1);
-    private static final String NEW = file(30);
+    private static final String OLD = dmn(1);
+    private static final String NEW = dmn(30);
 
-    private static Office office;
+    private static ScriptedEngineFixture fixture;
 
     @BeforeAll
     static void open() throws Exception {
-        office = new Office();
-        office.deploy("grade.dmn", OLD);
-        office.deploy("grade.dmn", NEW);
-        office.deploy("graded.bpmn", Sketch.of("graded", "x, fee, risk, bonus", """
+        fixture = new ScriptedEngineFixture();
+        fixture.deploy("grade.dmn", OLD);
+        fixture.deploy("grade.dmn", NEW);
+        fixture.deploy("graded.bpmn", ProcessModelBuilder.of("graded", "x, fee, risk, bonus", """
                 start s
                 rule d decision=grade into=fee
                 exclusive g
@@ -41,11 +41,11 @@ class RequiredDecisionsTest {
 
     @AfterAll
     static void close() {
-        office.close();
+        fixture.close();
     }
 
     /** Builds a grade decision that requires the risk (a table) and the bonus (an expression). */
-    private static String file(int risk) {
+    private static String dmn(int risk) {
         return "<definitions xmlns='https://www.omg.org/spec/DMN/20191111/MODEL/'"
                 + " xmlns:camunda='http://camunda.org/schema/1.0/dmn' id='grades' name='grades' namespace='n'>"
                 + "<decision id='grade' name='grade' camunda:historyTimeToLive='P1D'>" + requires("risk")
@@ -77,32 +77,32 @@ class RequiredDecisionsTest {
                 + "</text></outputEntry></rule>";
     }
 
-    private static CaseJudgement judged(Consumer<Forger> lie) throws IOException {
-        List<Leaf> before = office.all();
-        Forger forger = new Forger(office.run("graded", Map.of("x", 7)));
-        lie.accept(forger);
-        return ConstructsTest.judge(office, before, forger.written());
+    private static CaseConformance runAndCheck(Consumer<RecordForger> forgery) throws IOException {
+        List<Leaf> before = fixture.leaves();
+        RecordForger forger = new RecordForger(fixture.run("graded", Map.of("x", 7)));
+        forgery.accept(forger);
+        return BpmnConstructConformanceTest.checkLastCase(fixture, before, forger.toBytes());
     }
 
-    private static ObjectNode decision(Forger forger, String key) {
+    private static ObjectNode decision(RecordForger forger, String key) {
         return forger.decisions().stream()
-                .filter(told -> told.get("key").asText().equals(key))
+                .filter(recorded -> recorded.get("key").asText().equals(key))
                 .findFirst()
                 .orElseThrow();
     }
 
     @Test
-    void anHonestOneIsLawful() throws IOException {
-        CaseJudgement judged = judged(forger -> {});
-        assertThat(judged.findings()).isEmpty();
-        assertThat(judged.ended()).isPresent();
+    void honestOneIsConformant() throws IOException {
+        CaseConformance result = runAndCheck(forger -> {});
+        assertThat(result.findings()).isEmpty();
+        assertThat(result.ended()).isPresent();
     }
 
     /** A leader that could use the older risk table could choose the fee. */
     @Test
-    void anOlderTableBelowANewOneIsAnotherDecision() throws IOException {
-        String old = Library.hash(OLD.getBytes(StandardCharsets.UTF_8));
-        CaseJudgement judged = judged(forger -> {
+    void olderTableBelowANewOneIsAnotherDecision() throws IOException {
+        String old = VerifiedModelCache.hash(OLD.getBytes(StandardCharsets.UTF_8));
+        CaseConformance result = runAndCheck(forger -> {
             ObjectNode risk = decision(forger, "risk");
             risk.put("version", 1).put("model", old);
             ((ObjectNode) risk.get("outputs")).put("risk", 1);
@@ -112,7 +112,7 @@ class RequiredDecisionsTest {
             ((ObjectNode) grade.get("outputs")).put("grade", 5);
             forger.change("told fee 5; fact g fee 5; flows g g-small; rename big small");
         });
-        assertThat(judged.findings()).singleElement().satisfies(finding -> {
+        assertThat(result.findings()).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("other-decision");
             assertThat(finding.element()).isEqualTo("d");
             assertThat(finding.details()).containsEntry("decision", "risk 1 " + old);
@@ -120,15 +120,15 @@ class RequiredDecisionsTest {
     }
 
     @Test
-    void oneThatIsNotToldIsMissing() throws IOException {
+    void unrecordedRequiredDecisionIsMissing() throws IOException {
         for (String key : List.of("risk", "bonus")) {
-            CaseJudgement judged = judged(forger -> forger.records()
+            CaseConformance result = runAndCheck(forger -> forger.records()
                     .forEach(record -> record.get("transitions").elements().forEachRemaining(at -> {
                         if (at.path("decision").path("key").asText().equals(key)) {
                             ((ObjectNode) at).put("type", "status").remove("decision");
                         }
                     })));
-            assertThat(judged.deviations())
+            assertThat(result.deviations())
                     .as(key)
                     .filteredOn(finding -> finding.code().equals("decision-missing"))
                     .singleElement()

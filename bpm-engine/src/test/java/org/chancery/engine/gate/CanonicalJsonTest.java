@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class CanonicalJsonTest {
 
     @Test
-    void whatIsWrittenIsCanonicalAlready() throws IOException {
+    void outputIsAlreadyCanonical() throws IOException {
         Map<String, Object> value = new LinkedHashMap<>();
         value.put("z", List.of(1, 2.5, 1e21, -0.0, 1e-7, 9007199254740991L, true));
         value.put("é中\uD83D\uDE00", "\"\\\b\t\n\f\r\u0001/<>\u2028");

@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.chancery.engine.h2.H2Pool;
-import org.chancery.engine.image.ImageWriter;
-import org.chancery.engine.image.RowImage;
-import org.chancery.engine.image.Schema;
-import org.chancery.engine.image.Table;
+import org.chancery.engine.h2.H2ConnectionPool;
+import org.chancery.engine.rowimage.RowImageWriter;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.TableDefinition;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 
@@ -24,26 +24,26 @@ import org.junit.jupiter.api.Test;
 class PrivatePartTest {
 
     private static final long NOW = 1_795_395_600_000_000L;
-    private static final int HEADER = 1 + Schema.FINGERPRINT_LENGTH + Long.BYTES;
+    private static final int HEADER = 1 + GatedSchema.FINGERPRINT_LENGTH + Long.BYTES;
     private static final String ID = "f6f47152-e70a-11f1-ae53-02fc00000001";
 
-    private final Schema schema = schema();
+    private final GatedSchema schema = schema();
 
-    private static Schema schema() {
-        try (HikariDataSource database = H2Pool.scratch();
+    private static GatedSchema schema() {
+        try (HikariDataSource database = H2ConnectionPool.inMemory();
                 Connection connection = database.getConnection()) {
             try (PreparedStatement create = connection.prepareStatement("create table ACT_X (ID_ varchar(4000)"
                     + " primary key, A_ bigint, B_ boolean, C_ double precision, D_ timestamp, E_ varbinary(100))")) {
                 create.execute();
             }
-            return Schema.load(connection);
+            return GatedSchema.load(connection);
         } catch (SQLException e) {
             throw new IllegalStateException(e);
         }
     }
 
     private PrivatePart part() {
-        Table table = schema.tables().getFirst();
+        TableDefinition table = schema.tables().getFirst();
         Object[] values = new Object[table.columns().size()];
         values[table.indexOf("ID_")] = "x:" + ID + ":" + ID;
         values[table.indexOf("A_")] = 5L;
@@ -59,15 +59,15 @@ class PrivatePartTest {
                 new byte[] {'{', '}'},
                 new byte[0],
                 List.of(
-                        new RowImage(table, RowImage.Change.INSERT, key, table.everyColumn(), values),
+                        new RowImage(table, RowImage.Change.INSERT, key, table.columnIndexes(), values),
                         RowImage.delete(table, key)));
     }
 
     /** Compresses the bytes and adds a header, without validating them. */
-    private byte[] packed(byte[] plain) {
-        byte[] packed = Compression.pack(plain);
+    private byte[] pack(byte[] plain) {
+        byte[] packed = PrivatePartCompression.compress(plain);
         return ByteBuffer.allocate(HEADER + packed.length)
-                .put(Compression.FORMAT)
+                .put(PrivatePartCompression.FORMAT)
                 .put(schema.fingerprint())
                 .putLong(NOW)
                 .put(packed)
@@ -75,43 +75,43 @@ class PrivatePartTest {
     }
 
     @Test
-    void aDamagedPartIsReadOrRefusedAndNothingElse() {
+    void damagedPartIsReadOrRejectedAndNothingElse() {
         byte[] encoded = part().encode(schema, NOW);
-        byte[] whole = Compression.unpack(Compression.FORMAT, Arrays.copyOfRange(encoded, HEADER, encoded.length));
-        assertThat(PrivatePart.decode(packed(whole), schema).cases()).containsExactly("A-1", "A-2");
+        byte[] whole = PrivatePartCompression.decompress(PrivatePartCompression.FORMAT, Arrays.copyOfRange(encoded, HEADER, encoded.length));
+        assertThat(PrivatePart.decode(pack(whole), schema).cases()).containsExactly("A-1", "A-2");
         Random random = new Random(7);
-        int refused = 0;
+        int rejected = 0;
         for (int run = 0; run < 5_000; run++) {
             byte[] damaged = Arrays.copyOf(whole, random.nextInt(3) == 0 ? random.nextInt(whole.length) : whole.length);
             for (int i = random.nextInt(4); i >= 0 && damaged.length > 0; i--) {
                 damaged[random.nextInt(damaged.length)] = (byte) random.nextInt(256);
             }
             try {
-                PrivatePart.decode(packed(damaged), schema);
+                PrivatePart.decode(pack(damaged), schema);
             } catch (IllegalArgumentException e) {
-                refused++;
+                rejected++;
             }
         }
-        assertThat(refused).isPositive();
+        assertThat(rejected).isPositive();
     }
 
     @Test
-    void lengthsThatCannotBeAreRefused() {
+    void impossibleLengthsAreRejected() {
         for (long length : new long[] {-1, Long.MIN_VALUE, 1L << 32, Integer.MAX_VALUE}) {
             byte[] plain =
-                    new ImageWriter(NOW).number(0).text(null).number(length).toBytes();
-            assertThatThrownBy(() -> PrivatePart.decode(packed(plain), schema))
+                    new RowImageWriter(NOW).writeVarint(0).writeString(null).writeVarint(length).toBytes();
+            assertThatThrownBy(() -> PrivatePart.decode(pack(plain), schema))
                     .isInstanceOf(IllegalArgumentException.class);
         }
         byte[] idAfterId = new byte[200_000];
         Arrays.fill(idAfterId, (byte) 2);
         idAfterId[0] = 1;
-        assertThatThrownBy(() -> PrivatePart.decode(packed(idAfterId), schema))
+        assertThatThrownBy(() -> PrivatePart.decode(pack(idAfterId), schema))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void aTextOfManyIdsComesBackAsItWas() {
+    void textOfManyIdsRoundTrips() {
         String text = (ID + ":").repeat(2_000) + ID;
         PrivatePart part = new PrivatePart(
                 List.of(text, text), Optional.empty(), new byte[0], new byte[0], new byte[0], List.of());
@@ -119,8 +119,8 @@ class PrivatePartTest {
     }
 
     @Test
-    void whatCouldNotBeUnpackedIsNotPacked() {
-        assertThat(Compression.pack(new byte[10], 10)).isNotEmpty();
-        assertThatThrownBy(() -> Compression.pack(new byte[11], 10)).isInstanceOf(LedgerException.TooLarge.class);
+    void inputTooLargeToDecompressIsNotCompressed() {
+        assertThat(PrivatePartCompression.compress(new byte[10], 10)).isNotEmpty();
+        assertThatThrownBy(() -> PrivatePartCompression.compress(new byte[11], 10)).isInstanceOf(LedgerException.TooLarge.class);
     }
 }

@@ -28,15 +28,15 @@ class RollbackJournalTest {
     private final Random random = new Random(seed);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private FileChannel file;
     private RollbackJournal journal;
 
     @BeforeEach
     void open() throws IOException {
-        file = FileChannel.open(folder.resolve("file"), CREATE, READ, WRITE);
-        journal = new RollbackJournal(folder.resolve("journal"));
+        file = FileChannel.open(directory.resolve("file"), CREATE, READ, WRITE);
+        journal = new RollbackJournal(directory.resolve("journal"));
         write(0, SIZE);
     }
 
@@ -47,26 +47,26 @@ class RollbackJournalTest {
     }
 
     @Test
-    void afterAnyWritesAndCutsAndInTheMiddleOfAny() throws IOException {
+    void rollsBackAnyWritesAndTruncations() throws IOException {
         byte[] saved = null;
         long number = 0;
         for (int step = 0; step < 300; step++) {
             if (step == 0 || random.nextInt(10) == 0) {
-                journal.save(file, ++number);
+                journal.createSavepoint(file, ++number);
                 saved = bytes("file");
-                assertThat(journal.isBehind()).isFalse();
+                assertThat(journal.isDirty()).isFalse();
             }
             byte[] before = bytes("file");
-            int noted = bytes("journal").length;
+            int journalLength = bytes("journal").length;
             if (random.nextInt(5) == 0) {
                 journal.truncate(file, random.nextInt(2 * SIZE));
             } else {
                 write(random.nextInt(SIZE), 1 + random.nextInt(SIZE / 2));
             }
-            assertThat(journal.isBehind()).isTrue();
-            byte[] notes = bytes("journal");
-            byte[] torn = Arrays.copyOf(notes, random.nextInt(noted, notes.length + 1));
-            assertThat(rollBack(bytes("file"), notes)).as("seed " + seed).hasValue(number);
+            assertThat(journal.isDirty()).isTrue();
+            byte[] journalBytes = bytes("journal");
+            byte[] torn = Arrays.copyOf(journalBytes, random.nextInt(journalLength, journalBytes.length + 1));
+            assertThat(rollBack(bytes("file"), journalBytes)).as("seed " + seed).hasValue(number);
             assertThat(bytes("crashed")).as("seed " + seed).isEqualTo(saved);
             assertThat(rollBack(before, torn)).as("seed " + seed).hasValue(number);
             assertThat(bytes("crashed")).as("seed " + seed).isEqualTo(saved);
@@ -74,9 +74,9 @@ class RollbackJournalTest {
     }
 
     @Test
-    void megabytesAtOnce() throws IOException {
+    void rollsBackLargeWrites() throws IOException {
         write(0, 10_000_000);
-        journal.save(file, 1);
+        journal.createSavepoint(file, 1);
         byte[] saved = bytes("file");
         journal.truncate(file, 5);
         assertThat(rollBack(bytes("file"), bytes("journal"))).hasValue(1);
@@ -84,8 +84,8 @@ class RollbackJournalTest {
     }
 
     @Test
-    void whatIsWrittenAgainAndAgainIsNotedOnce() throws IOException {
-        journal.save(file, 1);
+    void repeatedWriteIsJournaledOnce() throws IOException {
+        journal.createSavepoint(file, 1);
         for (int again = 0; again < 10; again++) {
             write(0, SIZE);
         }
@@ -93,8 +93,8 @@ class RollbackJournalTest {
     }
 
     @Test
-    void aJournalThatIsDamagedBeforeItsEndIsNotBelieved() throws IOException {
-        journal.save(file, 1);
+    void journalThatIsDamagedBeforeItsEndIsNotTrusted() throws IOException {
+        journal.createSavepoint(file, 1);
         write(0, 10);
         write(SIZE / 2, 10);
         for (int at : new int[] {3, 15, 100}) {
@@ -105,13 +105,13 @@ class RollbackJournalTest {
     }
 
     @Test
-    void aJournalThatCannotBeWrittenIsGoneBeforeTheFileIs() throws IOException {
-        journal.save(file, 1);
+    void journalThatCannotBeWrittenIsGoneBeforeTheFileIs() throws IOException {
+        journal.createSavepoint(file, 1);
         file.truncate(5); // makes the data to be journalled unreadable
         write(0, 10);
         assertThat(file.size()).isEqualTo(10);
-        assertThat(RollbackJournal.rollBack(folder.resolve("journal"), file)).isEmpty();
-        journal.save(file, 2);
+        assertThat(RollbackJournal.rollBack(directory.resolve("journal"), file)).isEmpty();
+        journal.createSavepoint(file, 2);
         assertThat(rollBack(bytes("file"), bytes("journal"))).hasValue(2);
     }
 
@@ -121,13 +121,13 @@ class RollbackJournalTest {
         journal.write(file, ByteBuffer.wrap(bytes), position);
     }
 
-    private OptionalLong rollBack(byte[] left, byte[] notes) throws IOException {
-        try (FileChannel crashed = FileChannel.open(Files.write(folder.resolve("crashed"), left), WRITE)) {
-            return RollbackJournal.rollBack(Files.write(folder.resolve("notes"), notes), crashed);
+    private OptionalLong rollBack(byte[] left, byte[] journalBytes) throws IOException {
+        try (FileChannel crashed = FileChannel.open(Files.write(directory.resolve("crashed"), left), WRITE)) {
+            return RollbackJournal.rollBack(Files.write(directory.resolve("notes"), journalBytes), crashed);
         }
     }
 
     private byte[] bytes(String name) throws IOException {
-        return Files.readAllBytes(folder.resolve(name));
+        return Files.readAllBytes(directory.resolve(name));
     }
 }

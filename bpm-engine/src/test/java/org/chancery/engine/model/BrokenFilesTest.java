@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests that an unreadable file is rejected at deployment, not when a page that needs it is opened. */
 class BrokenFilesTest {
 
-    private final ModelCheck check = new ModelCheck(Set.of(), Set.of());
+    private final ModelRuleChecker check = new ModelRuleChecker(Set.of(), Set.of());
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -25,7 +25,7 @@ class BrokenFilesTest {
         4 | title=x\\\\\\n  goes on\\r\\nsummary=y\\rkey\\\\u00=z
         2 | a=1\\nb=\\\\u
         """)
-    void textsWithABadEscapeAreRefusedWithTheirLine(int line, String escaped) {
+    void textsWithABadEscapeAreRejectedWithTheirLine(int line, String escaped) {
         String file = escaped.translateEscapes();
         assertThat(findings("p_en.properties", file)).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("model.texts");
@@ -42,7 +42,7 @@ class BrokenFilesTest {
     }
 
     @Test
-    void halfACharacterIsRefusedSinceNoPageCanCarryIt() {
+    void halfACharacterIsRejectedSinceNoPageCanCarryIt() {
         assertThat(findings("p_en.properties", "title=x\nsummary=\\ud83d!"))
                 .extracting(Finding::code, Finding::element)
                 .containsExactly(tuple("model.text-characters", "summary"));
@@ -60,7 +60,7 @@ class BrokenFilesTest {
         "p_zh_CN.properties, GBK, title=\u8425\u4e1a\u6267\u7167",
         "f.form, ISO-8859-1, {'id':'f\u00fc'}",
     })
-    void whatIsNotUtf8IsRefused(String name, String charset, String content) {
+    void invalidUtf8IsRejected(String name, String charset, String content) {
         assertThat(check.check(Map.of(name, content.getBytes(Charset.forName(charset))), key -> false))
                 .extracting(Finding::resource, Finding::code)
                 .containsExactly(tuple(name, "model.encoding"));
@@ -85,7 +85,7 @@ class BrokenFilesTest {
             check-of-no-text | {"id":"f","components":[{"type":"number","key":"n","properties":{"check":"x"}}]}
             pattern          | {"id":"f","components":[{"type":"textfield","key":"n","validate":{"pattern":"("}}]}
             """)
-    void aFormThatCannotBeReadIsRefusedWithItsReason(String reason, String form) {
+    void formThatCannotBeReadIsRejectedWithItsReason(String reason, String form) {
         assertThat(findings("f.form", form))
                 .as(form)
                 .extracting(Finding::resource, Finding::code)
@@ -93,7 +93,7 @@ class BrokenFilesTest {
     }
 
     @Test
-    void aFormThatIsNestedDeeperThanScreensReadIsRefused() {
+    void formThatIsNestedDeeperThanScreensReadIsRejected() {
         String group = "{\"type\":\"group\",\"components\":[";
         assertThat(findings("f.form", "{\"id\":\"f\",\"components\":[" + group.repeat(40) + "]}".repeat(40) + "]}"))
                 .isEmpty();

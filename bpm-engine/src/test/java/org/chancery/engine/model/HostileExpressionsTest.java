@@ -2,10 +2,10 @@ package org.chancery.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.model.OneLineModels.condition;
-import static org.chancery.engine.model.OneLineModels.decision;
-import static org.chancery.engine.model.OneLineModels.findings;
-import static org.chancery.engine.model.OneLineModels.process;
+import static org.chancery.engine.model.ModelCheckFixture.condition;
+import static org.chancery.engine.model.ModelCheckFixture.decisionFindings;
+import static org.chancery.engine.model.ModelCheckFixture.findings;
+import static org.chancery.engine.model.ModelCheckFixture.process;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,8 +61,8 @@ class HostileExpressionsTest {
                 "${",
                 "${name.'class'}",
             })
-    void anExpressionBeyondVariablesAndOperatorsIsRefused(String expression) {
-        assertThat(Expressions.refused(expression)).as(expression).isPresent();
+    void expressionBeyondVariablesAndOperatorsIsRejected(String expression) {
+        assertThat(JuelValidator.findForbidden(expression)).as(expression).isPresent();
         assertThat(findings(condition("", expression)))
                 .as(expression)
                 .extracting(Finding::code, Finding::element)
@@ -113,7 +113,7 @@ class HostileExpressionsTest {
                 "uuid() = filed",
                 "if approved thenuuid () else filed",
             })
-    void feelThatWouldNotReplayOrLeavesItIsRefused(String feel) {
+    void feelThatWouldNotReplayOrLeavesItIsRejected(String feel) {
         assertThat(findings(condition("language=\"feel\"", feel)))
                 .as(feel)
                 .extracting(Finding::code, Finding::element)
@@ -136,7 +136,7 @@ class HostileExpressionsTest {
     }
 
     @Test
-    void aConditionInAScriptLanguageOrFromAFileIsRefused() {
+    void conditionInAScriptLanguageOrFromAFileIsRejected() {
         assertThat(findings(condition("language=\"groovy\"", "true")))
                 .extracting(Finding::code)
                 .contains("model.language");
@@ -155,15 +155,15 @@ class HostileExpressionsTest {
                     <rule id="r"><inputEntry id="e"><text>%s</text></inputEntry><outputEntry id="oe"><text>1</text></outputEntry></rule>
                   </decisionTable></decision>
                 </definitions>""";
-        assertThat(decision(table.formatted("", "amount", "> 5"))).isEmpty();
-        assertThat(decision(table.formatted("expressionLanguage='feel'", "amount", "> 5")))
+        assertThat(decisionFindings(table.formatted("", "amount", "> 5"))).isEmpty();
+        assertThat(decisionFindings(table.formatted("expressionLanguage='feel'", "amount", "> 5")))
                 .isEmpty();
-        assertThat(decision(table.formatted("expressionLanguage='groovy'", "amount", "> 5")))
+        assertThat(decisionFindings(table.formatted("expressionLanguage='groovy'", "amount", "> 5")))
                 .extracting(Finding::code, Finding::element)
                 .containsExactly(tuple("model.language", "ie"));
-        assertThat(decision(table.formatted("expressionLanguage='juel'", "amount", "> 5")))
+        assertThat(decisionFindings(table.formatted("expressionLanguage='juel'", "amount", "> 5")))
                 .hasSize(1);
-        assertThat(decision(table.formatted("", "amount", "&lt; today()")))
+        assertThat(decisionFindings(table.formatted("", "amount", "&lt; today()")))
                 .extracting(Finding::code, Finding::element)
                 .containsExactly(tuple("model.feel", "e"));
     }
@@ -172,9 +172,9 @@ class HostileExpressionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"-", "if true then ", "for x in [1] return ", "some x in [true] satisfies ", "1 + ", "1 ** "})
-    void theLongestTextThatIsReadDoesNotEndTheStack(String part) throws Exception {
-        String text = part.repeat((Expressions.MAX_LENGTH - 1) / part.length()) + "1";
-        assertThat(Feel.isTooLong(text)).isFalse();
+    void longestTextThatIsReadDoesNotEndTheStack(String part) throws Exception {
+        String text = part.repeat((JuelValidator.MAX_LENGTH - 1) / part.length()) + "1";
+        assertThat(FeelValidator.isTooLong(text)).isFalse();
         AtomicReference<Throwable> ended = new AtomicReference<>();
         Thread job = new Thread(() -> FeelEngineBuilder.forJava().build().evaluateExpression(text, Map.of()));
         job.setUncaughtExceptionHandler((thread, e) -> ended.set(e));
@@ -210,9 +210,9 @@ class HostileExpressionsTest {
                 .isEmpty();
     }
 
-    /** Fails when FEEL gains a function, so that it is reviewed for whether {@link Feel} must reject it. */
+    /** Fails when FEEL gains a function, so that it is reviewed for whether {@link FeelValidator} must reject it. */
     @Test
-    void theFunctionsOfFeelAreThoseThatWereLookedAt() throws IOException {
+    void feelFunctionsMatchTheReviewedList() throws IOException {
         BuiltinFunctions builtin =
                 new BuiltinFunctions(FeelEngineClock.SystemClock$.MODULE$, ValueMapper.defaultValueMapper());
         Set<String> names = new TreeSet<>();
@@ -225,7 +225,7 @@ class HostileExpressionsTest {
         }
         assertThat(names).containsExactlyElementsOf(known);
         assertThat(names)
-                .filteredOn(name -> Feel.refused(name + "(1)").isPresent())
+                .filteredOn(name -> FeelValidator.findForbidden(name + "(1)").isPresent())
                 .containsExactly("now", "random number", "today", "uuid");
     }
 }

@@ -2,10 +2,10 @@ package org.chancery.engine.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.chancery.engine.model.OneLineModels.CHECK;
-import static org.chancery.engine.model.OneLineModels.bytes;
-import static org.chancery.engine.model.OneLineModels.findings;
-import static org.chancery.engine.model.OneLineModels.process;
+import static org.chancery.engine.model.ModelCheckFixture.CHECK;
+import static org.chancery.engine.model.ModelCheckFixture.bytes;
+import static org.chancery.engine.model.ModelCheckFixture.findings;
+import static org.chancery.engine.model.ModelCheckFixture.process;
 
 import java.util.HashMap;
 import java.util.List;
@@ -106,7 +106,7 @@ class HostileModelsTest {
                 "model.missing-decision | <businessRuleTask id='x' camunda:decisionRef='none'/>",
                 "model.missing-process | <callActivity id='x' calledElement='none'/>",
             })
-    void anElementBeyondTheRulesIsRefusedByName(String code, String element) {
+    void elementBeyondTheRulesIsRejectedByName(String code, String element) {
         assertThat(findings(process(element)))
                 .as(element)
                 .extracting(Finding::code, Finding::element)
@@ -115,7 +115,7 @@ class HostileModelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "id='' ", "id=' ' "})
-    void aFlowWithoutAnIdIsRefusedAtTheElementThatItLeaves(String id) {
+    void flowWithoutAnIdIsRejectedAtTheElementThatItLeaves(String id) {
         String flow = "<startEvent id='s'/><endEvent id='e'/><sequenceFlow " + id + "sourceRef='s' targetRef='e'/>";
         assertThat(findings(process(flow))).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("model.flow-without-id");
@@ -125,13 +125,13 @@ class HostileModelsTest {
     }
 
     @Test
-    void workThatTheNodeOffersMayBeCalled() {
+    void registeredHandlerMayBeCalled() {
         assertThat(findings(process("<serviceTask id='x' camunda:delegateExpression='${issueCode}'/>")))
                 .isEmpty();
     }
 
     @Test
-    void workOutsideAndATaskOfTheApplicantAreAllowed() {
+    void externalAndApplicantTasksAreAllowed() {
         assertThat(findings(process("<serviceTask id='x' camunda:type='external' camunda:topic='t'/>"
                         + "<userTask id='y' camunda:formRef='f' camunda:assignee='${applicant}'"
                         + " camunda:candidateUsers='${applicant}'/>")))
@@ -139,7 +139,7 @@ class HostileModelsTest {
     }
 
     @Test
-    void whoAppliedMayBeHandedOnToAnotherProcessUnderTheSameName() {
+    void applicantMayBePassedToACalledProcessUnderTheSameName() {
         assertThat(findings(process("<callActivity id='x' calledElement='est'><extensionElements>"
                         + "<camunda:in source='applicant' target='applicant'/><camunda:in variables='all'/>"
                         + "</extensionElements></callActivity>")))
@@ -148,26 +148,26 @@ class HostileModelsTest {
 
     /** Checks the parsed model, because that is what would run, regardless of the XML. */
     @Test
-    void aParsedActivityThatRunsAnythingUnlistedIsRefused() {
+    void parsedActivityThatRunsAnythingUnlistedIsRejected() {
         ProcessDefinitionEntity process = new ProcessDefinitionEntity();
         process.createActivity("user").setActivityBehavior(new ManualTaskActivityBehavior());
         process.createActivity("plain");
         ActivityImpl scope = process.createActivity("scope");
         scope.setActivityBehavior(new SubProcessActivityBehavior());
-        assertThat(Behaviours.refused("a.bpmn", process)).isEmpty();
+        assertThat(ActivityBehaviorAllowlist.check("a.bpmn", process)).isEmpty();
 
         scope.createActivity("shell").setActivityBehavior(new ShellActivityBehavior());
         process.createActivity("script").setActivityBehavior(new ScriptTaskActivityBehavior(null, null));
         process.createActivity("class").setActivityBehavior(new ClassDelegateActivityBehavior("a.B", List.of()));
         process.createActivity("custom").setActivityBehavior(new ManualTaskActivityBehavior() {});
-        assertThat(Behaviours.refused("a.bpmn", process))
+        assertThat(ActivityBehaviorAllowlist.check("a.bpmn", process))
                 .allSatisfy(finding -> assertThat(finding.code()).isEqualTo("model.behaviour"))
                 .extracting(Finding::element)
                 .containsExactlyInAnyOrder("shell", "script", "class", "custom");
     }
 
     @Test
-    void aMalformedModelIsRefusedWithItsLine() {
+    void malformedModelIsRejectedWithItsLine() {
         List<Finding> findings = findings("<definitions>\n  <process>\n</definitions>");
         assertThat(findings).singleElement().satisfies(finding -> {
             assertThat(finding.code()).isEqualTo("model.malformed");
@@ -179,7 +179,7 @@ class HostileModelsTest {
     }
 
     @Test
-    void documentTypesAreRefusedSoThatNoEntityIsEverRead() {
+    void documentTypesAreRejectedSoThatNoEntityIsEverRead() {
         String external =
                 "<!DOCTYPE d [<!ENTITY x SYSTEM 'file:///etc/passwd'>]>" + process("<task id='x' name='&x;'/>");
         String bomb = "<!DOCTYPE d [<!ENTITY a 'aaaa'><!ENTITY b '&a;&a;'>]>" + process("<task id='x' name='&b;'/>");
@@ -192,14 +192,14 @@ class HostileModelsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"java.lang.Throwable", "org.chancery.engine.EngineException$NotPermitted", "a.b", "x y", "[B"})
-    void anErrorCodeThatNamesAnExceptionIsRefused(String code) {
+    void errorCodeThatNamesAnExceptionIsRejected(String code) {
         assertThat(findings(error(code)))
                 .extracting(Finding::code, Finding::element)
                 .containsExactly(tuple("model.error-code", "err"));
     }
 
     @Test
-    void anErrorIsDeclaredInItsOwnNamespaceAndNamedByItsId() {
+    void errorIsDeclaredInItsOwnNamespaceAndNamedByItsId() {
         String caught =
                 "<boundaryEvent id='b' attachedToRef='t'><errorEventDefinition errorRef='err'/></boundaryEvent>";
         String error = "<error id='err' errorCode='REJECTED'/><process ";
@@ -215,7 +215,7 @@ class HostileModelsTest {
     }
 
     @Test
-    void theDrawingMayStandBesideTheProcess() {
+    void drawingMayStandBesideTheProcess() {
         String diagram = "<bpmndi:BPMNDiagram xmlns:bpmndi='http://www.omg.org/spec/BPMN/20100524/DI'>"
                 + "<bpmndi:BPMNPlane><bpmndi:BPMNShape bpmnElement='x'>"
                 + "<dc:Bounds xmlns:dc='http://www.omg.org/spec/DD/20100524/DC' x='1' y='1' width='1' height='1'/>"
@@ -229,7 +229,7 @@ class HostileModelsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"REJECTED", "name-taken_2", "驳回", ""})
-    void anErrorCodeOfTheServiceIsAllowed(String code) {
+    void errorCodeOfTheServiceIsAllowed(String code) {
         assertThat(findings(error(code))).isEmpty();
     }
 
@@ -238,7 +238,7 @@ class HostileModelsTest {
     }
 
     @Test
-    void whatIsSomebodysIsNoPublicFactAndNeitherGivenToNorTakenFromAWorker() {
+    void personalDataIsNeitherPublicNorExchangedWithWorkers() {
         for (Map.Entry<String, String> list : Map.of(
                         "publicFacts",
                         "model.public-fact",
@@ -247,7 +247,7 @@ class HostileModelsTest {
                         "workerInputs",
                         "model.worker-input")
                 .entrySet()) {
-            assertThat(namesListed(list.getKey()))
+            assertThat(findingsForProperty(list.getKey()))
                     .extracting(
                             Finding::code,
                             finding -> finding.details().values().iterator().next())
@@ -258,7 +258,7 @@ class HostileModelsTest {
         }
     }
 
-    private List<Finding> namesListed(String property) {
+    private List<Finding> findingsForProperty(String property) {
         String facts = "<extensionElements><camunda:properties>"
                 + "<camunda:property name='" + property + "' value='amount, citizen applicant,caseNumber'/>"
                 + "</camunda:properties></extensionElements>";
@@ -272,7 +272,7 @@ class HostileModelsTest {
     }
 
     @Test
-    void allFindingsAreToldAtOnce() {
+    void allFindingsAreReportedAtOnce() {
         String element = "<scriptTask id='a'/><serviceTask id='b' camunda:class='a.B'/><userTask id='c'/>";
         assertThat(findings(process(element)))
                 .extracting(Finding::element)
@@ -280,14 +280,14 @@ class HostileModelsTest {
     }
 
     @Test
-    void otherFilesAreRefused() {
+    void otherFilesAreRejected() {
         assertThat(CHECK.check(Map.of("x.groovy", new byte[0], "y.cmmn", new byte[0]), key -> false))
                 .extracting(Finding::resource, Finding::code)
                 .containsExactly(tuple("x.groovy", "model.file-type"), tuple("y.cmmn", "model.file-type"));
     }
 
     @Test
-    void aFormThatNamesAnUnknownCheckIsRefused() {
+    void formThatNamesAnUnknownCheckIsRejected() {
         String form = "{\"id\":\"g\",\"components\":[{\"type\":\"textfield\",\"key\":\"a\","
                 + "\"properties\":{\"check\":\"none\"}}]}";
         assertThat(CHECK.check(Map.of("g.form", bytes(form)), key -> false))

@@ -1,15 +1,15 @@
 package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.rest.RestServer.json;
+import static org.chancery.engine.rest.RestServerFixture.json;
 
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.LicenceBundles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,35 +22,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DeploymentRestTest {
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
-    private static BareEngine bench;
-    private static RestServer server;
+    private static UngatedEngineFixture fixture;
+    private static RestServerFixture server;
 
     @BeforeAll
     static void start() throws LifecycleException {
-        bench = LicenceParts.open();
-        RestParts parts = new RestParts(
-                RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases(), bench.enactments());
-        server = new RestServer(parts.servlet(), parts.filter(), parts.listener(), folder);
+        fixture = LicenceBundles.open();
+        EngineRestComponents parts = new EngineRestComponents(
+                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())), fixture.cases(), fixture.releases());
+        server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);
     }
 
     @AfterAll
     static void stop() throws LifecycleException {
         server.close();
-        bench.close();
+        fixture.close();
     }
 
     @Test
-    void aHostileModelIsRefusedAndItsElementsAreNamed() throws Exception {
+    void hostileModelIsRejectedAndItsElementsAreReported() throws Exception {
         String model =
                 "<definitions xmlns='http://www.omg.org/spec/BPMN/20100524/MODEL' xmlns:camunda='http://camunda.org/schema/1.0/bpmn'"
                         + " targetNamespace='t'><process id='evil' isExecutable='true'><serviceTask id='t' camunda:class='java.lang.Runtime'/></process></definitions>";
-        HttpResponse<String> refused = deploy("analyst", "evil.bpmn", model);
-        assertThat(refused.statusCode()).as(refused.body()).isEqualTo(403);
-        assertThat(json(refused).path("problems").path(0).path("element").asText())
+        HttpResponse<String> rejected = deploy("analyst", "evil.bpmn", model);
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(403);
+        assertThat(json(rejected).path("problems").path(0).path("element").asText())
                 .isEqualTo("t");
-        assertThat(json(refused).path("problems").path(0).path("reason").asText())
+        assertThat(json(rejected).path("problems").path(0).path("reason").asText())
                 .isEqualTo("model.class");
         assertThat(deploy("li", "evil.bpmn", model).statusCode()).isEqualTo(403);
         HttpResponse<String> good = deploy("analyst", "note_en.properties", "title=x");
@@ -65,23 +65,23 @@ class DeploymentRestTest {
         "name=\"deployment-name\"; filename=\"a.form\", x, deployment-name",
         "name=\"note\", x, note",
     })
-    void aPartOfADeploymentThatIsNotOfferedIsRefusedByName(String part, String content, String name) throws Exception {
+    void partOfADeploymentThatIsNotOfferedIsRejectedByName(String part, String content, String name) throws Exception {
         long before =
-                bench.engine.getRepositoryService().createDeploymentQuery().count();
-        HttpResponse<String> refused = deploy(
+                fixture.engine.getRepositoryService().createDeploymentQuery().count();
+        HttpResponse<String> rejected = deploy(
                 "analyst",
                 "other_en.properties",
                 "title=x",
                 "--b\r\nContent-Disposition: form-data; " + part + "\r\n\r\n" + content + "\r\n");
-        assertThat(refused.statusCode()).as(refused.body()).isEqualTo(403);
-        assertThat(json(refused).path("reason").asText()).isEqualTo("rest.deployment-part");
-        assertThat(json(refused).path("message").asText()).contains("'" + name + "'", "Nothing was deployed");
-        assertThat(bench.engine.getRepositoryService().createDeploymentQuery().count())
+        assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(403);
+        assertThat(json(rejected).path("reason").asText()).isEqualTo("rest.deployment-part");
+        assertThat(json(rejected).path("message").asText()).contains("'" + name + "'", "Nothing was deployed");
+        assertThat(fixture.engine.getRepositoryService().createDeploymentQuery().count())
                 .isEqualTo(before);
     }
 
     @Test
-    void theDocumentedPartsOfADeploymentAreAccepted() throws Exception {
+    void documentedPartsOfADeploymentAreAccepted() throws Exception {
         HttpResponse<String> deployed = deploy(
                 "analyst",
                 "third_en.properties",

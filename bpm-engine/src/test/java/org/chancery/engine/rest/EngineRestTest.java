@@ -11,8 +11,8 @@ import java.util.Locale;
 import org.apache.catalina.LifecycleException;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.casework.LicenceParts;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.cases.LicenceBundles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -25,34 +25,34 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EngineRestTest {
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
-    private static BareEngine bench;
-    private static RestServer server;
+    private static UngatedEngineFixture fixture;
+    private static RestServerFixture server;
 
     @BeforeAll
     static void start() throws LifecycleException {
-        bench = LicenceParts.open();
-        RestParts parts = new RestParts(
-                RestShards.only(new RestShard(bench.engine, bench.tasks())), bench.cases(), bench.enactments());
-        server = new RestServer(parts.servlet(), parts.filter(), parts.listener(), folder);
+        fixture = LicenceBundles.open();
+        EngineRestComponents parts = new EngineRestComponents(
+                RestShardRegistry.single(new RestShard(fixture.engine, fixture.tasks())), fixture.cases(), fixture.releases());
+        server = new RestServerFixture(parts.servlet(), parts.filter(), parts.listener(), directory);
     }
 
     @AfterAll
     static void stop() throws LifecycleException {
         server.close();
-        bench.close();
+        fixture.close();
     }
 
     @Test
-    void nobodyPassesWithoutAName() throws Exception {
+    void anonymousRequestIsRejected() throws Exception {
         assertThat(call("nobody", "GET", "/process-definition", "").statusCode())
                 .isEqualTo(401);
         assertThat(call("admin", "GET", "/process-definition", "").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void anApplicationIsFiledOnceHoweverOftenItIsSent() throws Exception {
+    void applicationIsSubmittedOnceHoweverOftenItIsSent() throws Exception {
         JsonNode first = json(start("once"));
         assertThat(first.path("businessKey").asText()).startsWith("LICENCE-");
         assertThat(first.path("ended").asBoolean()).isFalse();
@@ -74,7 +74,7 @@ class EngineRestTest {
     }
 
     @Test
-    void aTaskIsDoneByItsDutiesAndItsForm() throws Exception {
+    void taskCompletionEnforcesItsRulesAndForm() throws Exception {
         String instance = json(start("duties")).path("id").asText();
         String task = json(call("admin", "GET", "/task?processInstanceId=" + instance, ""))
                 .path(0)
@@ -118,15 +118,15 @@ class EngineRestTest {
         /task/x/complete                      | {"variables":{},"withVariablesInReturn":true} | rest.member
         /task/x/unclaim                       | {"userId":"p-li"}                             | rest.member
         """)
-    void whatWouldBeIgnoredIsRefused(String path, String body, String reason) throws Exception {
-        HttpResponse<String> answer = call("li", "POST", path, body);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(403);
-        assertThat(json(answer).path("reason").asText()).isEqualTo(reason);
-        assertThat(json(answer).path("message").asText()).contains("Nothing was changed");
+    void unsupportedMembersAreRejected(String path, String body, String reason) throws Exception {
+        HttpResponse<String> response = call("li", "POST", path, body);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
+        assertThat(json(response).path("reason").asText()).isEqualTo(reason);
+        assertThat(json(response).path("message").asText()).contains("Nothing was changed");
     }
 
     @Test
-    void aTaskIsClaimedForTheCaller() throws Exception {
+    void taskIsClaimedForTheCaller() throws Exception {
         String instance = json(start("claims")).path("id").asText();
         String task = json(call("admin", "GET", "/task?processInstanceId=" + instance, ""))
                 .path(0)
@@ -167,7 +167,7 @@ class EngineRestTest {
 
     @Test
     void workersThatFindNothingWaitAsLongAsTheyAsk() throws Exception {
-        long begun = System.nanoTime();
+        long started = System.nanoTime();
         HttpResponse<String> fetched = call(
                 "worker",
                 "POST",
@@ -175,7 +175,7 @@ class EngineRestTest {
                 "{\"workerId\":\"w\",\"maxTasks\":1,\"asyncResponseTimeout\":1500,\"topics\":[{\"topicName\":\"it-t\",\"lockDuration\":1000}]}");
         assertThat(fetched.statusCode()).isEqualTo(200);
         assertThat(json(fetched).isArray()).isTrue();
-        assertThat(System.nanoTime() - begun).isGreaterThan(1_490_000_000L);
+        assertThat(System.nanoTime() - started).isGreaterThan(1_490_000_000L);
         assertThat(call("li", "POST", "/external-task/fetchAndLock", "{}").statusCode())
                 .isEqualTo(403);
     }
@@ -220,11 +220,11 @@ class EngineRestTest {
         "rest.not-offered, POST, /condition",
         "rest.not-offered, POST, /process-definition/key/licence/rubbish",
     })
-    void whatIsRefusedOnPurposeSaysWhy(String reason, String method, String path) throws Exception {
-        HttpResponse<String> answer = call("admin", method, path, "{}");
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(403);
-        assertThat(json(answer).path("reason").asText()).isEqualTo(reason);
-        assertThat(json(answer).path("message").asText()).isNotEqualTo(reason).isNotBlank();
+    void disabledEndpointsExplainWhy(String reason, String method, String path) throws Exception {
+        HttpResponse<String> response = call("admin", method, path, "{}");
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
+        assertThat(json(response).path("reason").asText()).isEqualTo(reason);
+        assertThat(json(response).path("message").asText()).isNotEqualTo(reason).isNotBlank();
     }
 
     @ParameterizedTest
@@ -234,21 +234,21 @@ class EngineRestTest {
         "//user/create",
         "/task/%2e%2e/user",
     })
-    void addressesThatCouldBeReadTwoWaysAreRefused(String path) throws Exception {
+    void ambiguousUrlsAreRejected(String path) throws Exception {
         assertThat(call("admin", "POST", path, "{}").statusCode()).isIn(400, 403);
     }
 
     @Test
-    void javaObjectsAndOverlongBodiesAreRefused() throws Exception {
+    void javaObjectsAndOverlongBodiesAreRejected() throws Exception {
         for (String type : new String[] {"Object", "File", "Bytes"}) {
-            HttpResponse<String> answer = call(
+            HttpResponse<String> response = call(
                     "worker",
                     "POST",
                     "/message",
                     "{\"messageName\":\"m\",\"processVariables\":{\"a\":{\"value\":\"rO0AB\",\"type\":\"" + type
                             + "\"}}}");
-            assertThat(answer.statusCode()).isEqualTo(403);
-            assertThat(json(answer).path("reason").asText()).isEqualTo("rest.java-objects");
+            assertThat(response.statusCode()).isEqualTo(403);
+            assertThat(json(response).path("reason").asText()).isEqualTo("rest.java-objects");
         }
         String long5 = "x".repeat(5 * 1024 * 1024);
         assertThat(call(
@@ -270,13 +270,13 @@ class EngineRestTest {
         "/external-task/x/complete, localVariables",
         "/external-task/x/bpmnError, Variables",
     })
-    void whatOnlyTheFilingOfACaseSetsIsRefusedUnderAnyName(String path, String member) throws Exception {
+    void reservedVariablesAreRejectedUnderAnyName(String path, String member) throws Exception {
         for (String name : new String[] {"applicant", "caseNumber", "organisation"}) {
             String variables = "{\"" + member + "\":{\"" + name + "\":{\"value\":\"p-worker\"}}}";
             for (String body : new String[] {variables, "{\"a\":[" + variables + "]}"}) {
-                HttpResponse<String> answer = call("worker", "POST", path, body);
-                assertThat(answer.statusCode()).as(body).isEqualTo(403);
-                assertThat(json(answer).path("reason").asText()).isEqualTo("rest.variables");
+                HttpResponse<String> response = call("worker", "POST", path, body);
+                assertThat(response.statusCode()).as(body).isEqualTo(403);
+                assertThat(json(response).path("reason").asText()).isEqualTo("rest.variables");
             }
         }
     }
@@ -297,32 +297,32 @@ class EngineRestTest {
         "POST, /external-task",
     })
     void workersReadNothingOfCasesButTheTasksTheyLock(String method, String path) throws Exception {
-        HttpResponse<String> answer = call("worker", method, path, "{}");
-        assertThat(answer.statusCode()).isEqualTo(403);
-        assertThat(json(answer).path("reason").asText()).isEqualTo("rest.role");
+        HttpResponse<String> response = call("worker", method, path, "{}");
+        assertThat(response.statusCode()).isEqualTo(403);
+        assertThat(json(response).path("reason").asText()).isEqualTo("rest.role");
         assertThat(call("worker", "GET", "/version", "").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void whatFailedInsideTheEngineIsToldWithoutItsWords() {
-        RestAnswer answer = RestAnswer.of(
+    void internalErrorHidesItsMessage() {
+        RestErrorResponse response = RestErrorResponse.of(
                 new EngineException.Failed("### SQL: insert … '650102199003074516'", new IllegalStateException("x")),
                 Locale.ENGLISH);
-        assertThat(answer.status()).isEqualTo(500);
-        assertThat(answer.body().toString()).doesNotContain("SQL").doesNotContain("650102199003074516");
-        assertThat(answer.body()).containsEntry("reason", "failed");
-        assertThat(answer.body().get("message").toString()).contains("Nothing was changed");
+        assertThat(response.status()).isEqualTo(500);
+        assertThat(response.body().toString()).doesNotContain("SQL").doesNotContain("650102199003074516");
+        assertThat(response.body()).containsEntry("reason", "failed");
+        assertThat(response.body().get("message").toString()).contains("Nothing was changed");
     }
 
     @Test
-    void theGatesRefusalSaysWhenToComeBack() {
-        RestAnswer answer = RestAnswer.of(
-                RestRefusals.refusal(new IllegalStateException(new EngineException.NoQuorum(null)))
+    void gateRejectionSaysWhenToRetry() {
+        RestErrorResponse response = RestErrorResponse.of(
+                RestExceptionMapper.findEngineException(new IllegalStateException(new EngineException.NoQuorum(null)))
                         .orElseThrow(),
                 Locale.SIMPLIFIED_CHINESE);
-        assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.retryAfter()).contains(5);
-        assertThat(answer.body().get("message").toString()).contains("没有任何更改");
+        assertThat(response.status()).isEqualTo(503);
+        assertThat(response.retryAfter()).contains(5);
+        assertThat(response.body().get("message").toString()).contains("没有任何更改");
     }
 
     private static HttpResponse<String> start(String key) throws Exception {
@@ -346,6 +346,6 @@ class EngineRestTest {
     }
 
     private static JsonNode json(HttpResponse<String> response) throws IOException {
-        return RestServer.json(response);
+        return RestServerFixture.json(response);
     }
 }

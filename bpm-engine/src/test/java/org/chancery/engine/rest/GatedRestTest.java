@@ -2,8 +2,8 @@ package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.chancery.engine.casework.BareEngine.AUDITOR;
-import static org.chancery.engine.casework.BareEngine.FOUNDER;
+import static org.chancery.engine.cases.UngatedEngineFixture.AUDITOR;
+import static org.chancery.engine.cases.UngatedEngineFixture.FOUNDER;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,15 +13,15 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.chancery.engine.Availability;
-import org.chancery.engine.Cases.Status;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.EngineRest;
-import org.chancery.engine.Errand;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.identity.Acting;
-import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.ErrandServiceFixture;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,17 +37,17 @@ class GatedRestTest {
     private static final String SECRET = "430102198809120125";
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static final InMemoryLedger LEDGER = new InMemoryLedger();
     private static EngineNode node;
-    private static RestServer server;
+    private static RestServerFixture server;
 
     @BeforeAll
     static void start() throws Exception {
-        node = Errand.start(folder.resolve("db"), LEDGER);
-        EngineRest rest = EngineRest.of(node);
-        server = new RestServer(rest.servlet(), rest.filter(), rest.listener(), folder);
+        node = ErrandServiceFixture.start(directory.resolve("db"), LEDGER);
+        EngineRestEndpoint rest = EngineRestEndpoint.of(node);
+        server = new RestServerFixture(rest.servlet(), rest.filter(), rest.listener(), directory);
     }
 
     @AfterAll
@@ -60,8 +60,8 @@ class GatedRestTest {
     private static final String WITHHELD = "work-failed: reported by its worker, whose log holds the cause";
 
     @Test
-    void aWriteIsOneRecordThatNamesWhoActed() throws Exception {
-        String task = Errand.task(node, Errand.file(node, "P30D"));
+    void writeIsOneRecordThatNamesWhoActed() throws Exception {
+        String task = ErrandServiceFixture.task(node, ErrandServiceFixture.submit(node, "P30D"));
         long head = LEDGER.head().size();
         assertThat(call("li", "POST", "/task/" + task + "/claim", "{}").statusCode())
                 .isEqualTo(204);
@@ -75,19 +75,19 @@ class GatedRestTest {
 
     @Test
     void withoutAQuorumEveryWriteAnswersSoAndChangesNothing() throws Exception {
-        String number = Errand.file(node, "P30D");
-        String task = Errand.task(node, number);
-        String due = Errand.file(node, "PT0S");
+        String number = ErrandServiceFixture.submit(node, "P30D");
+        String task = ErrandServiceFixture.task(node, number);
+        String due = ErrandServiceFixture.submit(node, "PT0S");
         Job job = timer(due);
         long head = LEDGER.head().size();
         LEDGER.quorum(false);
         try {
-            refusedForWantOfAQuorum(call("li", "POST", "/task/" + task + "/complete", "{}"));
-            refusedForWantOfAQuorum(call("founder", "POST", "/process-definition/key/errand/start", """
+            assertNoQuorum(call("li", "POST", "/task/" + task + "/complete", "{}"));
+            assertNoQuorum(call("founder", "POST", "/process-definition/key/errand/start", """
                     {"variables":{"company":{"value":"x"},"patience":{"value":"P1D"}}}"""));
-            refusedForWantOfAQuorum(call("admin", "POST", "/job/" + job.getId() + "/execute", "{}"));
-            refusedForWantOfAQuorum(call("admin", "PUT", "/job/" + job.getId() + "/retries", "{\"retries\":7}"));
-            assertThat(node.availability()).isEqualTo(Availability.NO_QUORUM);
+            assertNoQuorum(call("admin", "POST", "/job/" + job.getId() + "/execute", "{}"));
+            assertNoQuorum(call("admin", "PUT", "/job/" + job.getId() + "/retries", "{\"retries\":7}"));
+            assertThat(node.availability()).isEqualTo(EngineAvailability.NO_QUORUM);
             assertThat(call("admin", "GET", "/task/" + task, "").statusCode()).isEqualTo(200);
         } finally {
             LEDGER.quorum(true);
@@ -106,28 +106,28 @@ class GatedRestTest {
         assertThat(node.cases().view(FOUNDER, number).tokens()).containsExactly("pay");
     }
 
-    private static void refusedForWantOfAQuorum(HttpResponse<String> answer) throws Exception {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
-        assertThat(answer.headers().firstValue("Retry-After")).contains("5");
-        assertThat(RestServer.json(answer).path("reason").asText()).isEqualTo("no-quorum");
-        assertThat(RestServer.json(answer).path("message").asText())
+    private static void assertNoQuorum(HttpResponse<String> response) throws Exception {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(503);
+        assertThat(response.headers().firstValue("Retry-After")).contains("5");
+        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo("no-quorum");
+        assertThat(RestServerFixture.json(response).path("message").asText())
                 .contains("majority", "Nothing was changed", "try again");
     }
 
     @Test
-    void nobodyBringsADeadlineForward() throws Exception {
-        String number = Errand.file(node, "P30D");
+    void timerCannotBeBroughtForward() throws Exception {
+        String number = ErrandServiceFixture.submit(node, "P30D");
         Job timer = timer(number);
         long head = LEDGER.head().size();
         String path = "/job/" + timer.getId();
         for (int attempt = 0; attempt < 4; attempt++) {
-            refused(call("admin", "POST", path + "/execute", "{}"), "case.timer-not-due");
+            assertRejected(call("admin", "POST", path + "/execute", "{}"), "case.timer-not-due");
         }
-        refused(call("admin", "PUT", path + "/retries", "{\"retries\":1}"), "case.timer-not-due");
-        refused(
+        assertRejected(call("admin", "PUT", path + "/retries", "{\"retries\":1}"), "case.timer-not-due");
+        assertRejected(
                 call("admin", "PUT", path + "/retries", "{\"retries\":1,\"dueDate\":\"2020-01-01T00:00:00.000+0000\"}"),
                 "rest.member");
-        refused(
+        assertRejected(
                 call("admin", "PUT", path + "/duedate", "{\"duedate\":\"2020-01-01T00:00:00.000+0000\"}"),
                 "rest.not-offered");
         assertThat(node.cases().view(FOUNDER, number).summary().status()).isEqualTo(Status.OPEN);
@@ -138,28 +138,28 @@ class GatedRestTest {
     }
 
     @Test
-    void aDeadlineStaysWhereItIsBelowTheAddressToo() {
-        String number = Errand.file(node, "P30D");
+    void timerCannotBeMovedByDirectEngineCalls() {
+        String number = ErrandServiceFixture.submit(node, "P30D");
         Job timer = timer(number);
         ManagementService jobs = node.processEngine().getManagementService();
         Date past = new Date(0);
-        for (ThrowingCallable act : List.<ThrowingCallable>of(
+        for (ThrowingCallable action : List.<ThrowingCallable>of(
                 () -> jobs.executeJob(timer.getId()),
                 () -> jobs.setJobDuedate(timer.getId(), past),
                 () -> jobs.setJobDuedate(timer.getId(), null),
                 () -> jobs.recalculateJobDuedate(timer.getId(), true),
                 () -> jobs.deleteJob(timer.getId()),
                 () -> jobs.setJobRetries(1).jobId(timer.getId()).dueDate(past).execute())) {
-            assertThatThrownBy(act).hasMessageContaining("case.timer-not-due");
-            assertThatThrownBy(() -> Acting.as(BareEngine.ADMIN, () -> call(act)))
+            assertThatThrownBy(action).hasMessageContaining("case.timer-not-due");
+            assertThatThrownBy(() -> ActorContext.runAs(UngatedEngineFixture.ADMIN, () -> call(action)))
                     .hasMessageContaining("case.timer-not-due");
         }
         assertThat(timer(number).getDuedate()).isEqualTo(timer.getDuedate());
     }
 
-    private static void call(ThrowingCallable act) {
+    private static void call(ThrowingCallable action) {
         try {
-            act.call();
+            action.call();
         } catch (RuntimeException e) {
             throw e;
         } catch (Throwable e) {
@@ -168,22 +168,22 @@ class GatedRestTest {
     }
 
     @Test
-    void whatIsDueAnAdministratorMayRun() throws Exception {
-        String number = Errand.file(node, "PT0S");
+    void administratorMayRunADueJob() throws Exception {
+        String number = ErrandServiceFixture.submit(node, "PT0S");
         String path = "/job/" + timer(number).getId();
-        refused(call("admin", "PUT", path + "/retries", "{\"retries\":\"many\"}"), 400, "invalid-input");
+        assertRejected(call("admin", "PUT", path + "/retries", "{\"retries\":\"many\"}"), 400, "invalid-input");
         assertThat(call("admin", "PUT", path + "/retries", "{\"retries\":2}").statusCode())
                 .isEqualTo(204);
         assertThat(timer(number).getRetries()).isEqualTo(2);
         assertThat(call("admin", "POST", path + "/execute", "{}").statusCode()).isEqualTo(204);
         assertThat(node.cases().view(FOUNDER, number).summary().status()).isEqualTo(Status.WITHDRAWN);
-        refused(call("admin", "POST", path + "/execute", "{}"), 404, "not-found");
-        refused(call("li", "POST", path + "/execute", "{}"), "rest.role");
+        assertRejected(call("admin", "POST", path + "/execute", "{}"), 404, "not-found");
+        assertRejected(call("li", "POST", path + "/execute", "{}"), "rest.role");
     }
 
     @Test
-    void aWorkersWordsAreNeitherKeptNorTold() throws Exception {
-        String number = paying();
+    void workersErrorTextIsNeitherStoredNorRecorded() throws Exception {
+        String number = startCaseAwaitingWorker();
         ExternalTask work = lock(number, "worker");
         String path = "/external-task/" + work.getId();
         assertThat(call("worker", "POST", path + "/failure", """
@@ -191,15 +191,15 @@ class GatedRestTest {
                         .statusCode())
                 .isEqualTo(204);
         assertThat(node.cases().view(FOUNDER, number).incidents()).containsEntry("pay", WITHHELD);
-        String kept = call("admin", "GET", "/history/external-task-log?externalTaskId=" + work.getId(), "")
+        String stored = call("admin", "GET", "/history/external-task-log?externalTaskId=" + work.getId(), "")
                         .body()
                 + call("admin", "GET", "/external-task/" + work.getId(), "").body()
                 + call("admin", "GET", "/external-task/" + work.getId() + "/errorDetails", "")
                         .body()
                 + call("admin", "GET", "/incident?executionId=" + work.getExecutionId(), "")
                         .body();
-        assertThat(kept).contains(WITHHELD).doesNotContain(SECRET);
-        refused(call("worker", "POST", path + "/bpmnError", """
+        assertThat(stored).contains(WITHHELD).doesNotContain(SECRET);
+        assertRejected(call("worker", "POST", path + "/bpmnError", """
                 {"workerId":"w","errorCode":"%s"}""".formatted(SECRET)), "rest.error-code");
         HttpResponse<String> uncaught =
                 call("worker", "POST", path + "/bpmnError", "{\"workerId\":\"w\",\"errorCode\":\"lost\"}");
@@ -215,12 +215,12 @@ class GatedRestTest {
     }
 
     @Test
-    void aWorkerSetsWhatTheModelListsAndNothingElse() throws Exception {
-        String number = paying();
+    void workerSetsWhatTheModelListsAndNothingElse() throws Exception {
+        String number = startCaseAwaitingWorker();
         String path = "/external-task/" + lock(number, "worker").getId();
-        for (String act : new String[] {"/complete", "/failure", "/bpmnError"}) {
+        for (String action : new String[] {"/complete", "/failure", "/bpmnError"}) {
             for (String member : new String[] {"variables", "localVariables"}) {
-                refused(call("worker", "POST", path + act, """
+                assertRejected(call("worker", "POST", path + action, """
                         {"workerId":"w","errorCode":"unpaid","%s":{"paid":{"value":1},"verdict":{"value":"grant"}}}""".formatted(member)), "rest.worker-variables");
             }
         }
@@ -228,13 +228,13 @@ class GatedRestTest {
             "{\"messageName\":\"it-m\",\"processVariables\":{\"verdict\":{\"value\":\"grant\"}}}",
             "{\"messageName\":\"it-m\",\"processVariablesToTriggeredScope\":{\"verdict\":{\"value\":\"grant\"}}}"
         }) {
-            refused(call("worker", "POST", "/message", message), "rest.worker-variables");
+            assertRejected(call("worker", "POST", "/message", message), "rest.worker-variables");
         }
-        refused(
+        assertRejected(
                 call("worker", "POST", "/signal", "{\"name\":\"it-s\",\"variables\":{\"verdict\":{\"value\":1}}}"),
                 "rest.worker-variables");
         for (String yes : new String[] {"true", "\"true\"", "1"}) {
-            refused(call("worker", "POST", "/message", """
+            assertRejected(call("worker", "POST", "/message", """
                     {"messageName":"it-m","all":true,"resultEnabled":true,"variablesInResultEnabled":%s}""".formatted(yes)), "rest.message-result");
         }
         assertThat(call("worker", "POST", path + "/complete", """
@@ -244,17 +244,17 @@ class GatedRestTest {
 
     @Test
     void oneAccountsWorkerDoesNotSpeakForAnothers() throws Exception {
-        String number = paying();
+        String number = startCaseAwaitingWorker();
         ExternalTask work = lock(number, "worker");
         assertThat(work.getWorkerId()).isEqualTo("p-worker/w");
         String path = "/external-task/" + work.getId();
         for (String name : new String[] {"w", "p-worker/w"}) {
-            HttpResponse<String> answer = call("rival", "POST", path + "/complete", "{\"workerId\":\"" + name + "\"}");
-            assertThat(answer.statusCode()).as(answer.body()).isIn(400, 403);
+            HttpResponse<String> response = call("rival", "POST", path + "/complete", "{\"workerId\":\"" + name + "\"}");
+            assertThat(response.statusCode()).as(response.body()).isIn(400, 403);
         }
-        refused(call("rival", "POST", path + "/unlock", "{}"), "rest.worker-lock");
-        refused(call("rival", "POST", path + "/unlock", ""), "rest.worker-lock");
-        refused(call("worker", "POST", path + "/complete", "{\"workerId\":\"" + SECRET + " 号\"}"), "rest.worker-id");
+        assertRejected(call("rival", "POST", path + "/unlock", "{}"), "rest.worker-lock");
+        assertRejected(call("rival", "POST", path + "/unlock", ""), "rest.worker-lock");
+        assertRejected(call("worker", "POST", path + "/complete", "{\"workerId\":\"" + SECRET + " 号\"}"), "rest.worker-id");
         assertThat(call("worker", "POST", path + "/unlock", "").statusCode()).isEqualTo(204);
         lock(number, "worker");
         assertThat(call("worker", "POST", path + "/complete", "{\"workerId\":\"p-worker/w\"}")
@@ -266,22 +266,22 @@ class GatedRestTest {
         return server.call(user, method, path, body);
     }
 
-    private static void refused(HttpResponse<String> answer, String reason) throws Exception {
-        refused(answer, 403, reason);
+    private static void assertRejected(HttpResponse<String> response, String reason) throws Exception {
+        assertRejected(response, 403, reason);
     }
 
-    private static void refused(HttpResponse<String> answer, int status, String reason) throws Exception {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
-        assertThat(RestServer.json(answer).path("reason").asText()).isEqualTo(reason);
-        assertThat(RestServer.json(answer).path("message").asText())
+    private static void assertRejected(HttpResponse<String> response, int status, String reason) throws Exception {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(status);
+        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo(reason);
+        assertThat(RestServerFixture.json(response).path("message").asText())
                 .isNotBlank()
                 .isNotEqualTo(reason);
     }
 
     /** Starts a case and advances it to the external task. */
-    private static String paying() {
-        String number = Errand.file(node, "P30D");
-        node.tasks().complete(BareEngine.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));
+    private static String startCaseAwaitingWorker() {
+        String number = ErrandServiceFixture.submit(node, "P30D");
+        node.tasks().complete(UngatedEngineFixture.AMR_LI, ErrandServiceFixture.task(node, number), Map.of("verdict", "grant"));
         return number;
     }
 
@@ -289,13 +289,13 @@ class GatedRestTest {
         HttpResponse<String> locked = call(
                 user,
                 "POST",
-                "/external-task/" + work(number).getId() + "/lock",
+                "/external-task/" + externalTask(number).getId() + "/lock",
                 "{\"workerId\":\"w\",\"lockDuration\":600000}");
         assertThat(locked.statusCode()).as(locked.body()).isEqualTo(204);
-        return work(number);
+        return externalTask(number);
     }
 
-    private static ExternalTask work(String number) {
+    private static ExternalTask externalTask(String number) {
         return node.processEngine()
                 .getExternalTaskService()
                 .createExternalTaskQuery()
@@ -322,7 +322,7 @@ class GatedRestTest {
 
     private static void awaitOpen() throws InterruptedException {
         long end = System.nanoTime() + 30_000_000_000L;
-        while (node.availability() != Availability.OPEN) {
+        while (node.availability() != EngineAvailability.OPEN) {
             assertThat(System.nanoTime()).isLessThan(end);
             Thread.sleep(20);
         }

@@ -9,7 +9,7 @@ import java.util.Map;
  * One call from {@code calls.txt}, whose header explains the format.
  *
  * @param status the status that plain Operaton returns
- * @param kept names for use in later calls, mapped to JSON pointers into the response
+ * @param captures names for use in later calls, mapped to JSON pointers into the response
  * @param differences the locations where the responses are expected to differ
  */
 record RecordedCall(
@@ -18,10 +18,10 @@ record RecordedCall(
         String path,
         int status,
         StringBuilder body,
-        Map<String, String> kept,
+        Map<String, String> captures,
         List<String> differences) {
 
-    static List<RecordedCall> in(String text) {
+    static List<RecordedCall> parseAll(String text) {
         List<RecordedCall> calls = new ArrayList<>();
         for (String line : text.split("\n")) {
             String[] words = line.strip().split(" +");
@@ -38,10 +38,10 @@ record RecordedCall(
                         new LinkedHashMap<>(),
                         new ArrayList<>()));
             } else if (words[0].equals("keep")) {
-                calls.getLast().kept.put(words[1], words[2]);
+                calls.getLast().captures.put(words[1], words[2]);
             } else if (words[0].equals("differs")) {
-                String places = line.substring(line.indexOf("differs") + "differs".length(), line.indexOf(": "));
-                calls.getLast().differences.addAll(List.of(places.strip().split(" +")));
+                String pointers = line.substring(line.indexOf("differs") + "differs".length(), line.indexOf(": "));
+                calls.getLast().differences.addAll(List.of(pointers.strip().split(" +")));
             } else {
                 calls.getLast().body.append(line.strip());
             }

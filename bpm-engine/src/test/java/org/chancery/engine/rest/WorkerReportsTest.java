@@ -1,7 +1,7 @@
 package org.chancery.engine.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.chancery.engine.rest.RestServer.json;
+import static org.chancery.engine.rest.RestServerFixture.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -16,13 +16,13 @@ import org.chancery.engine.EachDatabase;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.EngineRest;
+import org.chancery.engine.EngineRestEndpoint;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.StoppedAudit;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.trial.InMemoryLedger;
-import org.chancery.engine.trial.KeysInMemory;
-import org.chancery.engine.trial.TrialDatabase;
+import org.chancery.engine.OfflineAuditResult;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.engine.fixtures.DatabaseFixture;
 import org.chancery.ledger.Leaf;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,12 +60,12 @@ class WorkerReportsTest {
             {"id":"apply","components":[{"type":"textfield","key":"company","properties":{"privacy":"public"}}]}""";
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final InMemoryLedger ledger = new InMemoryLedger();
-    private final KeysInMemory keys = new KeysInMemory();
+    private final InMemorySubjectKeyStore keys = new InMemorySubjectKeyStore();
     private Engine engine;
-    private RestServer server;
+    private RestServerFixture server;
 
     @BeforeEach
     void start() throws Exception {
@@ -75,16 +75,16 @@ class WorkerReportsTest {
         engine = EngineNode.start(
                 new EngineConfig(
                         "engine-1",
-                        TrialDatabase.in(folder.resolve("engine")),
+                        DatabaseFixture.in(directory.resolve("engine")),
                         Clock.systemUTC(),
                         List.of(new ServiceBundle("outside", files, Map.of("work", context -> {}))),
                         Map.of(),
                         false),
                 ledger,
                 keys);
-        EngineRest rest = EngineRest.of(engine);
-        server = new RestServer(rest.servlet(), rest.filter(), rest.listener(), folder.resolve("tomcat"));
-        engine.cases().start(BareEngine.FOUNDER, "outside", Map.of("company", "x"), "a");
+        EngineRestEndpoint rest = EngineRestEndpoint.of(engine);
+        server = new RestServerFixture(rest.servlet(), rest.filter(), rest.listener(), directory.resolve("tomcat"));
+        engine.cases().start(UngatedEngineFixture.FOUNDER, "outside", Map.of("company", "x"), "a");
     }
 
     @AfterEach
@@ -94,7 +94,7 @@ class WorkerReportsTest {
     }
 
     /** Locks the task and reports a failure whose text contains a citizen id. */
-    private String fail(int retries) throws Exception {
+    private String reportFailure(int retries) throws Exception {
         HttpResponse<String> fetched = server.call(
                 "worker",
                 "POST",
@@ -112,67 +112,67 @@ class WorkerReportsTest {
     }
 
     /** Returns the type, element and remaining retries of each transition in the newest record. */
-    private List<String> told() throws Exception {
+    private List<String> lastTransitions() throws Exception {
         JsonNode record = new ObjectMapper()
                 .readTree(ledger.leaf(ledger.head().size() - 1).publicPart());
         assertThat(record.path("kind").asText()).isEqualTo("business");
         assertThat(record.at("/actor/org").asText()).isEqualTo("it");
-        List<String> told = new ArrayList<>();
+        List<String> transitions = new ArrayList<>();
         record.path("transitions")
-                .forEach(step -> told.add((step.path("type").asText()
+                .forEach(step -> transitions.add((step.path("type").asText()
                                 + " " + step.path("element").asText() + " "
                                 + step.path("retries").asText())
                         .strip()));
-        return told;
+        return transitions;
     }
 
     @Test
-    void aReportedFailureIsToldWithTheAttemptsLeft() throws Exception {
-        fail(2);
-        assertThat(told()).containsExactly("job-failed pay 2");
+    void reportedFailureIsReportedWithTheAttemptsLeft() throws Exception {
+        reportFailure(2);
+        assertThat(lastTransitions()).containsExactly("job-failed pay 2");
     }
 
     @Test
-    void theLastFailureRaisesAnIncidentAndNewAttemptsResolveIt() throws Exception {
-        String id = fail(0);
-        assertThat(told()).containsExactly("job-failed pay 0", "incident pay");
+    void lastFailureRaisesAnIncidentAndNewAttemptsResolveIt() throws Exception {
+        String id = reportFailure(0);
+        assertThat(lastTransitions()).containsExactly("job-failed pay 0", "incident pay");
         HttpResponse<String> set = server.call("admin", "PUT", "/external-task/" + id + "/retries", "{\"retries\":3}");
         assertThat(set.statusCode()).as(set.body()).isEqualTo(204);
-        assertThat(told()).containsExactly("retries pay 3", "incident-resolved pay");
+        assertThat(lastTransitions()).containsExactly("retries pay 3", "incident-resolved pay");
     }
 
     @Test
-    void newAttemptsOfAJobAreTold() throws Exception {
+    void newAttemptsOfAJobAreReported() throws Exception {
         ManagementService jobs = ((EngineNode) engine).processEngine().getManagementService();
         String job = jobs.createJobQuery().singleResult().getId();
         HttpResponse<String> set = server.call("admin", "PUT", "/job/" + job + "/retries", "{\"retries\":0}");
         assertThat(set.statusCode()).as(set.body()).isEqualTo(204);
-        assertThat(told()).containsExactly("incident work", "retries work 0");
+        assertThat(lastTransitions()).containsExactly("incident work", "retries work 0");
     }
 
     @Test
     void nothingOfTheReportsTextIsKept() throws Exception {
-        String id = fail(0);
+        String id = reportFailure(0);
         ProcessEngine process = ((EngineNode) engine).processEngine();
         HistoryService history = process.getHistoryService();
-        StringBuilder kept = new StringBuilder();
-        kept.append(process.getExternalTaskService().getExternalTaskErrorDetails(id));
+        StringBuilder stored = new StringBuilder();
+        stored.append(process.getExternalTaskService().getExternalTaskErrorDetails(id));
         history.createHistoricExternalTaskLogQuery().failureLog().list().forEach(log -> {
-            kept.append(log.getErrorMessage());
-            kept.append(history.getHistoricExternalTaskLogErrorDetails(log.getId()));
+            stored.append(log.getErrorMessage());
+            stored.append(history.getHistoricExternalTaskLogErrorDetails(log.getId()));
         });
         process.getRuntimeService()
                 .createIncidentQuery()
                 .list()
-                .forEach(incident -> kept.append(incident.getIncidentMessage()));
+                .forEach(incident -> stored.append(incident.getIncidentMessage()));
         for (Leaf leaf : ledger.leaves(0, ledger.head().size())) {
-            kept.append(new String(leaf.publicPart(), StandardCharsets.UTF_8));
+            stored.append(new String(leaf.publicPart(), StandardCharsets.UTF_8));
         }
-        assertThat(kept.toString())
+        assertThat(stored.toString())
                 .contains("work-failed: reported by its worker")
                 .doesNotContain(SECRET);
         engine.close();
-        StoppedAudit audit = EngineNode.auditStopped(TrialDatabase.in(folder.resolve("engine")), ledger, keys);
-        assertThat(((StoppedAudit.Compared) audit).report().differences()).isEmpty();
+        OfflineAuditResult audit = EngineNode.auditStopped(DatabaseFixture.in(directory.resolve("engine")), ledger, keys);
+        assertThat(((OfflineAuditResult.Compared) audit).report().differences()).isEmpty();
     }
 }

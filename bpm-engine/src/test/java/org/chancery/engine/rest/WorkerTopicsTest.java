@@ -8,13 +8,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.chancery.engine.Cases.Status;
+import org.chancery.engine.CaseService.Status;
 import org.chancery.engine.EachDatabase;
 import org.chancery.engine.EngineNode;
-import org.chancery.engine.EngineRest;
-import org.chancery.engine.Errand;
-import org.chancery.engine.casework.BareEngine;
-import org.chancery.engine.trial.InMemoryLedger;
+import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.ErrandServiceFixture;
+import org.chancery.engine.cases.UngatedEngineFixture;
+import org.chancery.engine.fixtures.InMemoryLedger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -31,16 +31,16 @@ class WorkerTopicsTest {
     private static final String FETCH = "/external-task/fetchAndLock";
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
     private static EngineNode node;
-    private static RestServer server;
+    private static RestServerFixture server;
 
     @BeforeAll
     static void start() throws Exception {
-        node = Errand.start(folder.resolve("db"), new InMemoryLedger());
-        EngineRest rest = EngineRest.of(node);
-        server = new RestServer(rest.servlet(), rest.filter(), rest.listener(), folder);
+        node = ErrandServiceFixture.start(directory.resolve("db"), new InMemoryLedger());
+        EngineRestEndpoint rest = EngineRestEndpoint.of(node);
+        server = new RestServerFixture(rest.servlet(), rest.filter(), rest.listener(), directory);
     }
 
     @AfterAll
@@ -57,9 +57,9 @@ class WorkerTopicsTest {
                 "\"variables\":[\"company\",\"applicant\",\"verdict\"],",
                 "\"localVariables\":false,",
             })
-    void withWorkComesWhatTheModelHandsOutAndNothingElse(String variables) throws Exception {
-        String number = paying();
-        JsonNode fetched = fetched(number, variables);
+    void workerReceivesOnlyDeclaredInputs(String variables) throws Exception {
+        String number = startCaseAwaitingWorker();
+        JsonNode fetched = fetchAndLock(number, variables);
         List<String> names = new ArrayList<>();
         fetched.path("variables").fieldNames().forEachRemaining(names::add);
         assertThat(names).containsExactly("company");
@@ -68,42 +68,42 @@ class WorkerTopicsTest {
         assertThat(call("worker", "POST", path(number) + "/complete", "{\"workerId\":\"w\"}")
                         .statusCode())
                 .isEqualTo(204);
-        assertThat(node.cases().view(BareEngine.FOUNDER, number).summary().status())
+        assertThat(node.cases().view(UngatedEngineFixture.FOUNDER, number).summary().status())
                 .isEqualTo(Status.GRANTED);
     }
 
     @Test
     void lessIsHandedOutIfLessIsAsked() throws Exception {
-        assertThat(fetched(paying(), "\"variables\":[\"verdict\"],").path("variables"))
+        assertThat(fetchAndLock(startCaseAwaitingWorker(), "\"variables\":[\"verdict\"],").path("variables"))
                 .isEmpty();
     }
 
     @Test
-    void theTwinsWorkIsNobodysOutside_whateverTheirOrganisationIsCalled() throws Exception {
-        refused(call("twin-worker", "POST", FETCH, fetch("", "").replace("it-pay", "twin-read")), "rest.twin-topic");
+    void twinTopicsAreClosedToAllExternalWorkers() throws Exception {
+        assertRejected(call("twin-worker", "POST", FETCH, fetchRequest("", "").replace("it-pay", "twin-read")), "rest.twin-topic");
     }
 
     @Test
     void anotherOrganisationsWorkIsNotFetched() throws Exception {
-        String number = paying();
-        refused(call("tax-worker", "POST", FETCH, fetch(number, "")), "rest.worker-topic");
+        String number = startCaseAwaitingWorker();
+        assertRejected(call("tax-worker", "POST", FETCH, fetchRequest(number, "")), "rest.worker-topic");
         String both = "{\"workerId\":\"w\",\"maxTasks\":9,\"topics\":[{\"topicName\":\"tax-x\",\"lockDuration\":9},"
                 + "{\"topicName\":\"it-pay\",\"lockDuration\":9}]}";
-        refused(call("tax-worker", "POST", FETCH, both), "rest.worker-topic");
+        assertRejected(call("tax-worker", "POST", FETCH, both), "rest.worker-topic");
         for (String topic : new String[] {"\"ta\"", "\"taxes\"", "\"Tax\"", "null", "[\"tax\"]", "\"\""}) {
-            refused(
-                    call("tax-worker", "POST", FETCH, fetch(number, "").replace("\"it-pay\"", topic)),
+            assertRejected(
+                    call("tax-worker", "POST", FETCH, fetchRequest(number, "").replace("\"it-pay\"", topic)),
                     "rest.worker-topic");
         }
-        refused(call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":[\"it-pay\"]}"), "rest.worker-topic");
-        refused(call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":\"it-pay\"}"), "rest.member");
+        assertRejected(call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":[\"it-pay\"]}"), "rest.worker-topic");
+        assertRejected(call("tax-worker", "POST", FETCH, "{\"workerId\":\"w\",\"topics\":\"it-pay\"}"), "rest.member");
         for (String own : new String[] {"tax", "tax-invoices"}) {
             HttpResponse<String> none =
-                    call("tax-worker", "POST", FETCH, fetch(number, "").replace("it-pay", own));
+                    call("tax-worker", "POST", FETCH, fetchRequest(number, "").replace("it-pay", own));
             assertThat(none.statusCode()).as(none.body()).isEqualTo(200);
-            assertThat(RestServer.json(none)).isEmpty();
+            assertThat(RestServerFixture.json(none)).isEmpty();
         }
-        assertThat(work(number).getWorkerId()).isNull();
+        assertThat(externalTask(number).getWorkerId()).isNull();
     }
 
     @ParameterizedTest
@@ -117,25 +117,25 @@ class WorkerTopicsTest {
                 "extendLock | {\"workerId\":\"w\",\"newDuration\":1}",
                 "unlock | {}",
             })
-    void anotherOrganisationsWorkIsNotTouched(String act, String body) throws Exception {
-        String number = paying();
-        refused(call("tax-worker", "POST", path(number) + "/" + act, body), "rest.worker-topic");
-        refused(call("lent", "POST", path(number) + "/" + act, body), "rest.role");
-        if (!act.equals("unlock")) {
-            refused(call("admin", "POST", path(number) + "/" + act, body), "rest.role");
+    void anotherOrganisationsWorkIsNotTouched(String action, String body) throws Exception {
+        String number = startCaseAwaitingWorker();
+        assertRejected(call("tax-worker", "POST", path(number) + "/" + action, body), "rest.worker-topic");
+        assertRejected(call("lent", "POST", path(number) + "/" + action, body), "rest.role");
+        if (!action.equals("unlock")) {
+            assertRejected(call("admin", "POST", path(number) + "/" + action, body), "rest.role");
         }
-        assertThat(work(number).getWorkerId()).isNull();
-        assertThat(node.cases().view(BareEngine.FOUNDER, number).tokens()).containsExactly("pay");
+        assertThat(externalTask(number).getWorkerId()).isNull();
+        assertThat(node.cases().view(UngatedEngineFixture.FOUNDER, number).tokens()).containsExactly("pay");
     }
 
     @Test
-    void whatAWorkerLeftLockedAnAdministratorGivesBack() throws Exception {
-        String number = paying();
-        fetched(number, "");
-        assertThat(work(number).getWorkerId()).isEqualTo("p-worker/w");
+    void administratorCanUnlockAWorkersTask() throws Exception {
+        String number = startCaseAwaitingWorker();
+        fetchAndLock(number, "");
+        assertThat(externalTask(number).getWorkerId()).isEqualTo("p-worker/w");
         assertThat(call("admin", "POST", path(number) + "/unlock", "").statusCode())
                 .isEqualTo(204);
-        assertThat(work(number).getWorkerId()).isNull();
+        assertThat(externalTask(number).getWorkerId()).isNull();
     }
 
     /** Filtering by one value after another would reveal the value, even if it is never returned. */
@@ -143,19 +143,19 @@ class WorkerTopicsTest {
     @ValueSource(
             strings = {"\"processVariables\":{\"verdict\":\"grant\"},", "\"deserializeValues\":true,", "\"note\":1,"})
     void workIsNotChosenByTheValuesOfVariables(String member) throws Exception {
-        String number = paying();
-        refused(call("worker", "POST", FETCH, fetch(number, member)), "rest.member");
-        assertThat(work(number).getWorkerId()).isNull();
+        String number = startCaseAwaitingWorker();
+        assertRejected(call("worker", "POST", FETCH, fetchRequest(number, member)), "rest.member");
+        assertThat(externalTask(number).getWorkerId()).isNull();
     }
 
     @Test
-    void messagesAndSignalsAreNamedForTheOrganisationThatSendsThem() throws Exception {
+    void messagesAndSignalsAreReportedForTheOrganisationThatSendsThem() throws Exception {
         for (String name : new String[] {"\"paid\"", "\"it-paid\"", "\"taxpaid\"", "null"}) {
-            refused(call("tax-worker", "POST", "/message", "{\"messageName\":" + name + "}"), "rest.worker-topic");
-            refused(call("tax-worker", "POST", "/signal", "{\"name\":" + name + "}"), "rest.worker-topic");
+            assertRejected(call("tax-worker", "POST", "/message", "{\"messageName\":" + name + "}"), "rest.worker-topic");
+            assertRejected(call("tax-worker", "POST", "/signal", "{\"name\":" + name + "}"), "rest.worker-topic");
         }
-        refused(call("tax-worker", "POST", "/message", "{\"name\":\"tax-paid\"}"), "rest.worker-topic");
-        refused(call("admin", "POST", "/signal", "{\"name\":\"it-paid\"}"), "rest.role");
+        assertRejected(call("tax-worker", "POST", "/message", "{\"name\":\"tax-paid\"}"), "rest.worker-topic");
+        assertRejected(call("admin", "POST", "/signal", "{\"name\":\"it-paid\"}"), "rest.role");
         HttpResponse<String> uncorrelated = call("tax-worker", "POST", "/message", "{\"messageName\":\"tax-paid\"}");
         assertThat(uncorrelated.statusCode()).isEqualTo(400);
         assertThat(uncorrelated.body()).contains("Cannot correlate message");
@@ -164,23 +164,23 @@ class WorkerTopicsTest {
                 .isEqualTo(204);
     }
 
-    private static JsonNode fetched(String number, String member) throws Exception {
-        HttpResponse<String> answer = call("worker", "POST", FETCH, fetch(number, member));
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        assertThat(RestServer.json(answer)).hasSize(1);
-        return RestServer.json(answer).path(0);
+    private static JsonNode fetchAndLock(String number, String member) throws Exception {
+        HttpResponse<String> response = call("worker", "POST", FETCH, fetchRequest(number, member));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        assertThat(RestServerFixture.json(response)).hasSize(1);
+        return RestServerFixture.json(response).path(0);
     }
 
-    private static String fetch(String number, String member) {
+    private static String fetchRequest(String number, String member) {
         return "{\"workerId\":\"w\",\"maxTasks\":9,\"topics\":[{" + member + "\"topicName\":\"it-pay\","
                 + "\"businessKey\":\"" + number + "\",\"lockDuration\":600000}]}";
     }
 
     private static String path(String number) {
-        return "/external-task/" + work(number).getId();
+        return "/external-task/" + externalTask(number).getId();
     }
 
-    private static ExternalTask work(String number) {
+    private static ExternalTask externalTask(String number) {
         String root = node.processEngine()
                 .getHistoryService()
                 .createHistoricProcessInstanceQuery()
@@ -195,9 +195,9 @@ class WorkerTopicsTest {
     }
 
     /** Starts a case and advances it to the external task. */
-    private static String paying() {
-        String number = Errand.file(node, "P30D");
-        node.tasks().complete(BareEngine.AMR_LI, Errand.task(node, number), Map.of("verdict", "grant"));
+    private static String startCaseAwaitingWorker() {
+        String number = ErrandServiceFixture.submit(node, "P30D");
+        node.tasks().complete(UngatedEngineFixture.AMR_LI, ErrandServiceFixture.task(node, number), Map.of("verdict", "grant"));
         return number;
     }
 
@@ -205,10 +205,10 @@ class WorkerTopicsTest {
         return server.call(user, method, path, body);
     }
 
-    private static void refused(HttpResponse<String> answer, String reason) throws Exception {
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(403);
-        assertThat(RestServer.json(answer).path("reason").asText()).isEqualTo(reason);
-        assertThat(RestServer.json(answer).path("message").asText())
+    private static void assertRejected(HttpResponse<String> response, String reason) throws Exception {
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(403);
+        assertThat(RestServerFixture.json(response).path("reason").asText()).isEqualTo(reason);
+        assertThat(RestServerFixture.json(response).path("message").asText())
                 .isNotBlank()
                 .isNotEqualTo(reason);
     }

@@ -26,40 +26,40 @@ final class EntryBundle {
 
     /**
      * @return a view that copies entries on access, since most readers need only one of the 256
-     * @throws MalformedAt if the bytes are not exactly {@link HashTree#WIDTH} entries
+     * @throws MalformedBundleException if the bytes are not exactly {@link TiledMerkleTree#WIDTH} entries
      */
-    static List<byte[]> decode(byte[] bundle) throws MalformedAt {
+    static List<byte[]> decode(byte[] bundle) throws MalformedBundleException {
         ByteBuffer in = ByteBuffer.wrap(bundle);
-        int[] starts = new int[HashTree.WIDTH + 1];
+        int[] starts = new int[TiledMerkleTree.WIDTH + 1];
         int entries = 0;
         while (in.hasRemaining()) {
             int length = in.remaining() < 2 ? -1 : Short.toUnsignedInt(in.getShort());
-            if (length < 0 || length > in.remaining() || entries == HashTree.WIDTH) {
-                throw new MalformedAt(starts[entries]);
+            if (length < 0 || length > in.remaining() || entries == TiledMerkleTree.WIDTH) {
+                throw new MalformedBundleException(starts[entries]);
             }
             starts[++entries] = in.position(in.position() + length).position();
         }
-        if (entries != HashTree.WIDTH) {
-            throw new MalformedAt(in.position());
+        if (entries != TiledMerkleTree.WIDTH) {
+            throw new MalformedBundleException(in.position());
         }
         return new AbstractList<>() {
             @Override
-            public byte[] get(int place) {
-                return Arrays.copyOfRange(bundle, starts[place] + 2, starts[place + 1]);
+            public byte[] get(int index) {
+                return Arrays.copyOfRange(bundle, starts[index] + 2, starts[index + 1]);
             }
 
             @Override
             public int size() {
-                return HashTree.WIDTH;
+                return TiledMerkleTree.WIDTH;
             }
         };
     }
 
     /** Reports the byte offset at which a bundle is malformed. */
-    static final class MalformedAt extends Exception {
+    static final class MalformedBundleException extends Exception {
         final long offset;
 
-        MalformedAt(long offset) {
+        MalformedBundleException(long offset) {
             super("malformed at byte " + offset);
             this.offset = offset;
         }

@@ -20,7 +20,7 @@ sealed interface JournalFrame {
     int PREFIX = 8;
 
     /** The last applied Raft position when the frame was written. */
-    LogStore.Applied applied();
+    LogStore.RaftPosition applied();
 
     byte[] body();
 
@@ -31,13 +31,13 @@ sealed interface JournalFrame {
      * @param root root over those leaves
      * @param edges for each level from 1, the hashes that do not yet fill a tile
      */
-    record Opening(LogStore.Applied applied, long base, Hash root, List<List<byte[]>> edges) implements JournalFrame {
+    record Header(LogStore.RaftPosition applied, long base, Hash root, List<List<byte[]>> edges) implements JournalFrame {
         static final byte KIND = 0;
 
         /** Version 3 allows more than 255 leaves per journal; a version 2 reader would lose some of them. */
         private static final int VERSION = 3;
 
-        private static final int OLDEST = 2;
+        private static final int MIN_VERSION = 2;
         private static final long MAGIC = 0x6368616e6365L;
 
         @Override
@@ -57,34 +57,34 @@ sealed interface JournalFrame {
             return out.array();
         }
 
-        private static void requireKnown(long version) {
-            if (version < OLDEST || version > VERSION) {
+        private static void requireSupportedVersion(long version) {
+            if (version < MIN_VERSION || version > VERSION) {
                 throw new LedgerException.Unavailable(
                         "The ledger was written by another version of Chancery: its journal has format " + version
-                                + ", this version reads " + OLDEST + " and " + VERSION
+                                + ", this version reads " + MIN_VERSION + " and " + VERSION
                                 + ". Nothing is damaged and nothing was changed; use the version that wrote it.",
                         null);
             }
         }
 
-        private static Opening parse(ByteBuffer in) {
+        private static Header parse(ByteBuffer in) {
             long magic = in.getLong();
             if (magic >>> 16 != MAGIC) {
-                throw new Malformed("not a journal");
+                throw new MalformedFrameException("not a journal");
             }
-            requireKnown(magic & 0xffff);
-            LogStore.Applied applied = new LogStore.Applied(in.getLong(), in.getLong());
+            requireSupportedVersion(magic & 0xffff);
+            LogStore.RaftPosition applied = new LogStore.RaftPosition(in.getLong(), in.getLong());
             long base = in.getLong();
-            Hash root = new Hash(bytes(in, Hash.LENGTH));
+            Hash root = new Hash(readBytes(in, Hash.LENGTH));
             List<List<byte[]>> edges = new ArrayList<>();
             for (int level = in.get(); level > 0; level--) {
                 List<byte[]> edge = new ArrayList<>();
                 for (int hash = in.getShort(); hash > 0; hash--) {
-                    edge.add(bytes(in, Hash.LENGTH));
+                    edge.add(readBytes(in, Hash.LENGTH));
                 }
                 edges.add(edge);
             }
-            return new Opening(applied, base, root, edges);
+            return new Header(applied, base, root, edges);
         }
     }
 
@@ -94,7 +94,7 @@ sealed interface JournalFrame {
      * @param applied the Raft entry that produced it, or the previous position if it was copied from a peer
      * @param term Raft term of the entry that produced it
      */
-    record LeafAdded(LogStore.Applied applied, long term, long index, UUID id, byte[] publicPart, byte[] privatePart)
+    record LeafAdded(LogStore.RaftPosition applied, long term, long index, UUID id, byte[] publicPart, byte[] privatePart)
             implements JournalFrame {
         static final byte KIND = 1;
 
@@ -118,17 +118,17 @@ sealed interface JournalFrame {
         }
 
         private static LeafAdded parse(ByteBuffer in) {
-            LogStore.Applied applied = new LogStore.Applied(in.getLong(), in.getLong());
+            LogStore.RaftPosition applied = new LogStore.RaftPosition(in.getLong(), in.getLong());
             long term = in.getLong();
             long index = in.getLong();
             UUID id = new UUID(in.getLong(), in.getLong());
-            byte[] publicPart = bytes(in, in.getInt());
-            return new LeafAdded(applied, term, index, id, publicPart, bytes(in, in.remaining()));
+            byte[] publicPart = readBytes(in, in.getInt());
+            return new LeafAdded(applied, term, index, id, publicPart, readBytes(in, in.remaining()));
         }
     }
 
     /** A Raft entry that produced no leaf. */
-    record NoLeaf(LogStore.Applied applied) implements JournalFrame {
+    record NoLeaf(LogStore.RaftPosition applied) implements JournalFrame {
         static final byte KIND = 2;
 
         @Override
@@ -154,7 +154,7 @@ sealed interface JournalFrame {
     /**
      * Decodes a frame; empty if length or checksum do not match (torn, unwritten or altered).
      *
-     * @throws Malformed if they match but the body is invalid
+     * @throws MalformedFrameException if they match but the body is invalid
      */
     static Optional<JournalFrame> decode(int length, int checksum, byte[] body) {
         if (length < 1 || length != body.length || checksum(length, body) != checksum) {
@@ -163,7 +163,7 @@ sealed interface JournalFrame {
         ByteBuffer in = ByteBuffer.wrap(body);
         JournalFrame frame = parse(in);
         if (in.hasRemaining()) {
-            throw new Malformed("a journal frame with " + in.remaining() + " bytes too many");
+            throw new MalformedFrameException("a journal frame with " + in.remaining() + " bytes too many");
         }
         return Optional.of(frame);
     }
@@ -172,22 +172,22 @@ sealed interface JournalFrame {
         try {
             byte kind = in.get();
             return switch (kind) {
-                case Opening.KIND -> Opening.parse(in);
+                case Header.KIND -> Header.parse(in);
                 case LeafAdded.KIND -> LeafAdded.parse(in);
-                case NoLeaf.KIND -> new NoLeaf(new LogStore.Applied(in.getLong(), in.getLong()));
-                default -> throw new Malformed("a journal frame of unknown kind " + kind);
+                case NoLeaf.KIND -> new NoLeaf(new LogStore.RaftPosition(in.getLong(), in.getLong()));
+                default -> throw new MalformedFrameException("a journal frame of unknown kind " + kind);
             };
         } catch (BufferUnderflowException e) {
-            throw new Malformed("a journal frame that ends too early");
+            throw new MalformedFrameException("a journal frame that ends too early");
         }
     }
 
     /** A frame has a valid checksum but invalid content. */
-    final class Malformed extends RuntimeException {
+    final class MalformedFrameException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Malformed(String what) {
-            super(what);
+        MalformedFrameException(String message) {
+            super(message);
         }
     }
 
@@ -198,9 +198,9 @@ sealed interface JournalFrame {
         return (int) crc.getValue();
     }
 
-    private static byte[] bytes(ByteBuffer in, int length) {
+    private static byte[] readBytes(ByteBuffer in, int length) {
         if (length < 0 || length > in.remaining()) {
-            throw new Malformed("a journal frame with a part of " + length + " bytes");
+            throw new MalformedFrameException("a journal frame with a part of " + length + " bytes");
         }
         byte[] bytes = new byte[length];
         in.get(bytes);

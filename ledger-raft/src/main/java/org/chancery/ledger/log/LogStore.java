@@ -9,14 +9,14 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
-import org.chancery.ledger.Committed;
-import org.chancery.ledger.Entry;
+import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.Tiles;
+import org.chancery.ledger.TileReader;
 
 /**
  * One voter's permanent, append-only store of leaves and private parts, with the Merkle tree over the public parts.
@@ -34,10 +34,10 @@ import org.chancery.ledger.Tiles;
  * <p><b>Errors.</b> Reading an altered file throws {@link LedgerException.DamagedStore}. After a failed write, every
  * call throws {@link LedgerException.Unavailable} until the store is reopened.
  */
-public final class LogStore implements Tiles, AutoCloseable {
+public final class LogStore implements TileReader, AutoCloseable {
 
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
-    private final StoreState state;
+    private final LogStoreState state;
     private boolean closed;
     private Optional<Exception> failure = Optional.empty();
 
@@ -47,34 +47,34 @@ public final class LogStore implements Tiles, AutoCloseable {
      * @param term its Raft term
      * @param index its Raft index; -1 with term 0 if nothing was applied yet
      */
-    public record Applied(long term, long index) {
-        static final Applied NOTHING = new Applied(0, -1);
+    public record RaftPosition(long term, long index) {
+        static final RaftPosition NONE = new RaftPosition(0, -1);
     }
 
-    private LogStore(StoreState state) {
+    private LogStore(LogStoreState state) {
         this.state = state;
     }
 
     /**
      * Opens or creates the store and truncates a torn, unsynced journal tail. Verifies the journal, the presence and
-     * size of all finalised files, and the right edge of the tree; {@link #verifyWhole} verifies the rest.
+     * size of all finalised files, and the right edge of the tree; {@link #verifyAll} verifies the rest.
      *
      * @throws LedgerException.DamagedStore if synced data is lost; nothing was changed
      * @throws LedgerException.Unavailable if the directory is inaccessible or open in another store
      */
-    public static LogStore open(Path folder) {
-        return open(folder, new FileDisk(folder));
+    public static LogStore open(Path directory) {
+        return open(directory, new FileSystemDiskIo(directory));
     }
 
-    static LogStore open(Path folder, Disk disk) {
-        return open(folder, disk, StoreState.Sealing.USUAL);
+    static LogStore open(Path directory, DiskIo disk) {
+        return open(directory, disk, LogStoreState.FinalizationPolicy.DEFAULT);
     }
 
-    static LogStore open(Path folder, Disk disk, StoreState.Sealing sealing) {
+    static LogStore open(Path directory, DiskIo disk, LogStoreState.FinalizationPolicy policy) {
         try {
-            return new LogStore(StoreState.open(folder, disk, sealing));
+            return new LogStore(LogStoreState.open(directory, disk, policy));
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The ledger store in " + folder + " cannot be opened: " + e, e);
+            throw new LedgerException.Unavailable("The ledger store in " + directory + " cannot be opened: " + e, e);
         }
     }
 
@@ -87,51 +87,51 @@ public final class LogStore implements Tiles, AutoCloseable {
      *     nothing was changed
      * @throws LedgerException.TooLarge nothing was changed
      */
-    public List<Long> append(long term, long raftIndex, List<Entry> records) {
+    public List<Long> append(long term, long raftIndex, List<LedgerEntry> records) {
         records.forEach(LogStore::requireSizes);
-        return change(() -> state.append(new Applied(term, raftIndex), records));
+        return mutate(() -> state.append(new RaftPosition(term, raftIndex), records));
     }
 
     /** Appends the one leaf of a Raft entry; see {@link #append(long, long, List)}. */
     public long append(UUID id, long term, long raftIndex, byte[] publicPart, byte[] privatePart) {
-        return append(term, raftIndex, List.of(new Entry(id, publicPart, privatePart)))
+        return append(term, raftIndex, List.of(new LedgerEntry(id, publicPart, privatePart)))
                 .getFirst();
     }
 
     /**
-     * Appends a leaf copied from a peer without advancing the applied position. Call {@link #applied} when the copy is
-     * complete; until then, reapplied Raft entries are deduplicated against the copied leaves.
+     * Appends a leaf copied from a peer without advancing the applied position. Call {@link #markApplied} when the copy
+     * is complete; until then, reapplied Raft entries are deduplicated against the copied leaves.
      *
      * @param term Raft term of the entry that produced the leaf
      * @return its leaf index; the existing one for a duplicate id
      */
-    public long copy(UUID id, long term, byte[] publicPart, byte[] privatePart) {
-        Entry record = new Entry(id, publicPart, privatePart);
+    public long appendCopy(UUID id, long term, byte[] publicPart, byte[] privatePart) {
+        LedgerEntry record = new LedgerEntry(id, publicPart, privatePart);
         requireSizes(record);
-        return change(() -> state.copy(term, record));
+        return mutate(() -> state.appendCopy(term, record));
     }
 
     /** Records a Raft entry that produces no leaf: a rejected entry, a configuration change or a no-op. */
-    public void applied(long term, long raftIndex) {
-        change(() -> {
-            state.applied(new Applied(term, raftIndex));
+    public void markApplied(long term, long raftIndex) {
+        mutate(() -> {
+            state.markApplied(new RaftPosition(term, raftIndex));
             return raftIndex;
         });
     }
 
     /** Returns the position of the last Raft entry applied to this store. */
-    public Applied lastApplied() {
+    public RaftPosition lastApplied() {
         return read(state::lastApplied);
     }
 
     /** Returns the store's directory. */
-    public Path folder() {
-        return state.folder();
+    public Path directory() {
+        return state.directory();
     }
 
     /** Makes all previous writes durable. */
     public void sync() {
-        change(() -> {
+        mutate(() -> {
             state.sync();
             return 0L;
         });
@@ -143,8 +143,8 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     /** Size and root. */
-    public Head head() {
-        return read(() -> new Head(state.tree().size(), state.tree().root()));
+    public TreeHead head() {
+        return read(() -> new TreeHead(state.tree().size(), state.tree().root()));
     }
 
     /** @throws IllegalArgumentException if there is no such leaf */
@@ -183,7 +183,7 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     /** The leaf that holds this record. */
-    public Optional<Committed> find(UUID id) {
+    public Optional<AppendResult> find(UUID id) {
         return read(() -> state.find(id));
     }
 
@@ -209,7 +209,7 @@ public final class LogStore implements Tiles, AutoCloseable {
     public byte[] tile(int level, long index, int width) {
         return read(() -> {
             requireTile(index, width);
-            return state.tree().tile(new HashTree.TileId(level, index), width);
+            return state.tree().tile(new TiledMerkleTree.TileId(level, index), width);
         });
     }
 
@@ -217,7 +217,7 @@ public final class LogStore implements Tiles, AutoCloseable {
     public byte[] entries(long index, int width) {
         return read(() -> {
             requireTile(index, width);
-            long from = index * HashTree.WIDTH;
+            long from = index * TiledMerkleTree.WIDTH;
             requireRange(from, from + width);
             return EntryBundle.join(state.publicParts(from, from + width).stream()
                     .map(EntryBundle::encode)
@@ -237,8 +237,8 @@ public final class LogStore implements Tiles, AutoCloseable {
      *
      * @throws LedgerException.DamagedStore naming the first corrupt file
      */
-    public void verifyWhole() {
-        WholeCheck check = read(() -> new WholeCheck(state));
+    public void verifyAll() {
+        LogStoreScrubber check = read(() -> new LogStoreScrubber(state));
         while (read(check::step)) {
             // each step takes the lock separately
         }
@@ -247,48 +247,48 @@ public final class LogStore implements Tiles, AutoCloseable {
     /** Closes the files after a {@link #sync}, unless a write has failed before. */
     @Override
     public void close() {
-        Lock writing = lock.writeLock();
-        writing.lock();
+        Lock writeLock = lock.writeLock();
+        writeLock.lock();
         try (state) {
-            if (!closed && failure.isEmpty() && !state.unfinished()) {
+            if (!closed && failure.isEmpty() && !state.hasIncompleteWrite()) {
                 state.sync();
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable("The ledger store could not be closed cleanly: " + e, e);
         } finally {
             closed = true;
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
-    private <T> T change(Change<T> change) {
-        Lock writing = lock.writeLock();
-        writing.lock();
+    private <T> T mutate(Mutation<T> mutation) {
+        Lock writeLock = lock.writeLock();
+        writeLock.lock();
         try {
             requireUsable();
-            T changed = change.run();
-            state.finish();
-            return changed;
+            T result = mutation.run();
+            state.finishWrite();
+            return result;
         } catch (IOException | RuntimeException e) {
-            if (!state.unfinished()) {
-                throw e instanceof RuntimeException refusal ? refusal : unusable(e);
+            if (!state.hasIncompleteWrite()) {
+                throw e instanceof RuntimeException rejection ? rejection : unusable(e);
             }
             // The disk may now be ahead of memory; only reopening reconciles them.
             failure = failure.or(() -> Optional.of(e));
             throw e instanceof LedgerException known ? known : unusable(e);
         } finally {
-            writing.unlock();
+            writeLock.unlock();
         }
     }
 
     private <T> T read(Supplier<T> query) {
-        Lock reading = lock.readLock();
-        reading.lock();
+        Lock readLock = lock.readLock();
+        readLock.lock();
         try {
             requireUsable();
             return query.get();
         } finally {
-            reading.unlock();
+            readLock.unlock();
         }
     }
 
@@ -299,7 +299,7 @@ public final class LogStore implements Tiles, AutoCloseable {
         failure.ifPresent(e -> {
             throw unusable(e);
         });
-        if (state.unfinished()) { // e.g. after an uncaught VirtualMachineError
+        if (state.hasIncompleteWrite()) { // e.g. after an uncaught VirtualMachineError
             throw unusable(new IllegalStateException("an earlier write did not complete"));
         }
     }
@@ -318,7 +318,7 @@ public final class LogStore implements Tiles, AutoCloseable {
         }
     }
 
-    private static void requireSizes(Entry record) {
+    private static void requireSizes(LedgerEntry record) {
         requireSize("public", record.publicPart().length, Ledger.MAX_PUBLIC_BYTES);
         requireSize("private", record.privatePart().length, Ledger.MAX_PRIVATE_BYTES);
     }
@@ -330,7 +330,7 @@ public final class LogStore implements Tiles, AutoCloseable {
     }
 
     @FunctionalInterface
-    private interface Change<T> {
+    private interface Mutation<T> {
         T run() throws IOException;
     }
 }

@@ -4,7 +4,7 @@ import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.SignatureAlgorithm;
 
 /** A private key, in a file or a token, that signs notes. Thread-safe. */
-public sealed interface NoteSigner permits SigningKey, TokenKey {
+public sealed interface NoteSigner permits FileSigningKey, Pkcs11SigningKey {
 
     /** The key's name. */
     String name();

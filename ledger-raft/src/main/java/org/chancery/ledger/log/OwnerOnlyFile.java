@@ -23,36 +23,36 @@ final class OwnerOnlyFile {
 
     /** Writes the file atomically and durably, with restricted permissions from the start. */
     static void write(Path file, byte[] bytes) throws IOException {
-        Path folder = file.toAbsolutePath().getParent();
-        Files.createDirectories(folder);
-        Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.deleteIfExists(unfinished);
+        Path directory = file.toAbsolutePath().getParent();
+        Files.createDirectories(directory);
+        Path temp = file.resolveSibling(file.getFileName() + ".tmp");
+        Files.deleteIfExists(temp);
         try (FileChannel out = FileChannel.open(
-                unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), rights(folder))) {
+                temp, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnlyAttributes(directory))) {
             ByteBuffer content = ByteBuffer.wrap(bytes);
             while (content.hasRemaining()) {
                 out.write(content);
             }
             out.force(true);
         }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-        new FileDisk(folder).syncFolder(folder);
+        Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE);
+        new FileSystemDiskIo(directory).syncDirectory(directory);
     }
 
     /** @throws IOException also if anyone but the owner can read or modify the file */
     static byte[] read(Path file) throws IOException {
         if (isPosix(file)) {
-            Set<PosixFilePermission> rights = Files.getPosixFilePermissions(file);
-            if (!OWNER.containsAll(rights)) {
+            Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+            if (!OWNER.containsAll(permissions)) {
                 throw new IOException(file + " holds a secret but has permissions "
-                        + PosixFilePermissions.toString(rights) + ": restrict it to its owner (chmod 600)");
+                        + PosixFilePermissions.toString(permissions) + ": restrict it to its owner (chmod 600)");
             }
         }
         return Files.readAllBytes(file);
     }
 
-    private static FileAttribute<?>[] rights(Path folder) {
-        return isPosix(folder)
+    private static FileAttribute<?>[] ownerOnlyAttributes(Path directory) {
+        return isPosix(directory)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER)}
                 : new FileAttribute<?>[0];
     }

@@ -19,16 +19,16 @@ import org.chancery.ledger.verify.MalformedTextException;
  * The running voter being backed up, possibly in another process. Ledgers are addressed by name, the main one by
  * {@link #MAIN}.
  *
- * @param majority time to wait for a quorum
+ * @param quorumTimeout time to wait for a quorum
  */
-record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Duration majority) {
+record BackupSource(VoterSlot slot, RaftMembership membership, PeerConnections connections, Duration quorumTimeout) {
 
     /** Not a valid side ledger name. */
     static final String MAIN = "";
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     ByteString peer() {
         return ByteString.copyFromUtf8(slot.id());
@@ -38,36 +38,36 @@ record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Du
         return ledger.equals(MAIN) ? membership.ledgerGroup() : membership.sideGroup(ledger);
     }
 
-    LeafCopy.Source of(RaftGroupId group) {
-        return (peer, request) -> lines.ask(group, RaftPeerId.valueOf(peer), request, PATIENCE);
+    LeafTransfer.Source sourceFor(RaftGroupId group) {
+        return (peer, request) -> connections.request(group, RaftPeerId.valueOf(peer), request, TIMEOUT);
     }
 
     /** Lists the side ledgers, except those without a checkpoint, which have promised nothing yet. */
-    List<SideFolder> sides() {
-        return SideFolder.of(slot.folder()).stream()
+    List<SideLedgerDirectory> sides() {
+        return SideLedgerDirectory.list(slot.directory()).stream()
                 .filter(side -> Files.exists(side.checkpoint()))
                 .toList();
     }
 
     /** Returns the voter's leaf count, which may be less than the committed count. */
     long size(String ledger) throws IOException {
-        return LeafCopy.size(of(group(ledger)), peer());
+        return LeafTransfer.fetchSize(sourceFor(group(ledger)), peer());
     }
 
     /** Reads a batch of leaves from this index, which the voter must have. */
     List<Leaf> leaves(String ledger, long from) throws IOException {
-        return LeafCopy.leaves(of(group(ledger)), peer(), from);
+        return LeafTransfer.fetchLeaves(sourceFor(group(ledger)), peer(), from);
     }
 
     /** Waits until the voter has everything committed so far; false if no majority confirms the commit index. */
-    boolean catchesUp(RaftGroupId group) {
-        ByteString question = group.equals(membership.personsGroup()) ? ByteString.EMPTY : LeafCopy.noLeaves();
-        long deadline = System.nanoTime() + majority.toNanos();
+    boolean awaitCaughtUp(RaftGroupId group) {
+        ByteString request = group.equals(membership.subjectKeyGroup()) ? ByteString.EMPTY : LeafTransfer.headRequest();
+        long deadline = System.nanoTime() + quorumTimeout.toNanos();
         while (true) {
             try {
-                lines.askCaughtUp(group, RaftPeerId.valueOf(slot.id()), question, majority);
+                connections.requestLinearizable(group, RaftPeerId.valueOf(slot.id()), request, quorumTimeout);
                 return true;
-            } catch (IOException notNow) {
+            } catch (IOException unavailable) {
                 if (!pause(deadline)) {
                     return false;
                 }
@@ -76,24 +76,24 @@ record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Du
     }
 
     /** Waits for a checkpoint of at least this size and returns the latest. */
-    CheckpointNote signed(String ledger, long size) throws IOException {
+    CheckpointNote awaitCheckpoint(String ledger, long size) throws IOException {
         Path file =
-                ledger.equals(MAIN) ? slot.folder().checkpoint() : new SideFolder(slot.folder(), ledger).checkpoint();
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        CheckpointNote newest = checkpoint(file);
+                ledger.equals(MAIN) ? slot.directory().checkpoint() : new SideLedgerDirectory(slot.directory(), ledger).checkpoint();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        CheckpointNote newest = readCheckpoint(file);
         while (newest.head().size() < size) {
             if (!pause(deadline)) {
                 throw new IOException(
                         "it has signed " + newest.head().size() + " entries of " + newest.origin() + ", and " + size
                                 + " are needed; repeat the command once it has caught up, or on another node");
             }
-            newest = checkpoint(file);
+            newest = readCheckpoint(file);
         }
         return newest;
     }
 
-    private static CheckpointNote checkpoint(Path file) throws IOException {
-        byte[] note = VoterFolder.read(file).orElseThrow(() -> new IOException("it has signed no checkpoint yet"));
+    private static CheckpointNote readCheckpoint(Path file) throws IOException {
+        byte[] note = VoterDirectory.read(file).orElseThrow(() -> new IOException("it has signed no checkpoint yet"));
         try {
             return CheckpointNote.parse(new String(note, StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {
@@ -103,7 +103,7 @@ record BackupSource(VoterSlot slot, Membership membership, MemberLines lines, Du
 
     /** @return whether to keep waiting */
     private static boolean pause(long deadline) {
-        LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+        LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         return System.nanoTime() < deadline && !Thread.currentThread().isInterrupted();
     }
 }

@@ -31,10 +31,10 @@ import org.apache.ratis.server.raftlog.RaftLogIOException;
  */
 final class CatchUpAppender extends GrpcLogAppender {
 
-    private static final long REST_MILLIS = 10;
+    private static final long IDLE_BACKOFF_MILLIS = 10;
 
     /** The log's next index when the last attempt found nothing to send. */
-    private volatile long fruitlessAt = RaftLog.INVALID_LOG_INDEX;
+    private volatile long idleAtIndex = RaftLog.INVALID_LOG_INDEX;
 
     /** Hides the intermediate values of {@link #rewindTo} from the sending thread. */
     private final Object indexLock = new Object();
@@ -50,23 +50,23 @@ final class CatchUpAppender extends GrpcLogAppender {
         synchronized (indexLock) {
             request = super.newAppendEntriesRequest(call, heartbeat);
         }
-        fruitlessAt = request == null ? end : RaftLog.INVALID_LOG_INDEX;
+        idleAtIndex = request == null ? end : RaftLog.INVALID_LOG_INDEX;
         return request;
     }
 
     @Override
     public long getWaitTimeMs() {
-        return Math.max(super.getWaitTimeMs(), fruitlessAt == getRaftLog().getNextIndex() ? REST_MILLIS : 0);
+        return Math.max(super.getWaitTimeMs(), idleAtIndex == getRaftLog().getNextIndex() ? IDLE_BACKOFF_MILLIS : 0);
     }
 
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
         synchronized (indexLock) {
-            return super.shouldInstallSnapshot(hasSnapshot) && !goesOnFromItsSnapshot();
+            return super.shouldInstallSnapshot(hasSnapshot) && !followerSnapshotEndsAtLogStart();
         }
     }
 
-    private boolean goesOnFromItsSnapshot() {
+    private boolean followerSnapshotEndsAtLogStart() {
         long next = getFollower().getNextIndex();
         return next > 0
                 && next == getRaftLog().getStartIndex()
@@ -76,7 +76,7 @@ final class CatchUpAppender extends GrpcLogAppender {
 
     @Override
     protected long getNextIndexForInconsistency(long requestFirst, long replyNext) {
-        if (replyNext <= getFollower().getMatchIndex() && !mayBeLate(requestFirst)) {
+        if (replyNext <= getFollower().getMatchIndex() && !mayBeStaleRejection(requestFirst)) {
             rewindTo(replyNext);
         }
         return super.getNextIndexForInconsistency(requestFirst, replyNext);
@@ -103,7 +103,7 @@ final class CatchUpAppender extends GrpcLogAppender {
      * arrive after the copy completed. Acting on it would delay the node's promotion until the next entry, since
      * heartbeats acknowledge nothing. Ignoring it is safe, because a non-voting node does not count towards a majority.
      */
-    private boolean mayBeLate(long requestFirst) {
+    private boolean mayBeStaleRejection(long requestFirst) {
         return requestFirst == RaftLog.INVALID_LOG_INDEX
                 && getServer().getRaftConf().getPeer(getFollowerId()) == null;
     }

@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.ledger.verify.CheckpointNote;
 import org.chancery.ledger.verify.MalformedTextException;
@@ -22,25 +22,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Signs the latest tree head on a background thread: immediately if a caller is waiting, otherwise once per
- * {@link #BATCH}. Each checkpoint is also written atomically to a file. Failures are retried after {@link #AGAIN}; a
- * full disk does not delay waiting callers.
+ * {@link #BATCH_INTERVAL}. Each checkpoint is also written atomically to a file. Failures are retried after
+ * {@link #RETRY_DELAY}; a full disk does not delay waiting callers.
  */
 final class CheckpointSigner implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointSigner.class);
 
     /** Under load, a signature and a file for each leaf would cost a sixth of a core. */
-    private static final Duration BATCH = Duration.ofMillis(50);
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(50);
 
-    private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-    private final Supplier<LogKey> key;
+    private final Supplier<LogSigningKeys> key;
     private final LogStore store;
     private final Path file;
     private final Clock clock;
-    private final Consumer<Checkpoint> signed;
+    private final Consumer<Checkpoint> listener;
     private final Thread thread;
-    private Optional<Checkpoint> newest;
+    private Optional<Checkpoint> latest;
     private List<VerifierKey> signedWith = List.of();
     private volatile boolean rekeyed;
     private long signedAt = System.nanoTime();
@@ -52,39 +52,39 @@ final class CheckpointSigner implements AutoCloseable {
     /**
      * @param key called for each checkpoint; while it has no key, the last locally signed checkpoint (if any) remains
      *     the latest
-     * @param signed notified of each checkpoint; must return quickly
+     * @param listener notified of each checkpoint; must return quickly
      */
-    CheckpointSigner(Supplier<LogKey> key, LogStore store, Path file, Clock clock, Consumer<Checkpoint> signed) {
+    CheckpointSigner(Supplier<LogSigningKeys> key, LogStore store, Path file, Clock clock, Consumer<Checkpoint> listener) {
         this.key = key;
         this.store = store;
         this.file = file;
         this.clock = clock;
-        this.signed = signed;
-        this.newest = first();
-        newest.ifPresent(signed);
+        this.listener = listener;
+        this.latest = signInitial();
+        latest.ifPresent(listener);
         this.thread = Thread.ofPlatform().daemon().name("checkpoint-signer").start(this::run);
     }
 
-    private Optional<Checkpoint> first() {
+    private Optional<Checkpoint> signInitial() {
         try {
-            LogKey present = key.get();
-            Checkpoint now = present.sign(store.head(), clock.instant());
-            signedWith = present.verifierKeys();
+            LogSigningKeys currentKeys = key.get();
+            Checkpoint now = currentKeys.sign(store.head(), clock.instant());
+            signedWith = currentKeys.verifierKeys();
             write(now);
             return Optional.of(now);
         } catch (LedgerException.Unavailable keyless) {
             advanced = true; // to be signed once there is a key
-            return kept();
+            return readStored();
         }
     }
 
-    private Optional<Checkpoint> kept() {
+    private Optional<Checkpoint> readStored() {
         try {
-            Optional<byte[]> kept = VoterFolder.read(file);
-            return kept.isEmpty()
+            Optional<byte[]> stored = VoterDirectory.read(file);
+            return stored.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(CheckpointNote.parse(new String(kept.get(), StandardCharsets.UTF_8))
-                            .checkpoint());
+                    : Optional.of(CheckpointNote.parse(new String(stored.get(), StandardCharsets.UTF_8))
+                            .toCheckpoint());
         } catch (MalformedTextException e) {
             LOG.warn("{} is not a checkpoint", file, e);
             return Optional.empty();
@@ -92,7 +92,7 @@ final class CheckpointSigner implements AutoCloseable {
     }
 
     /** Signals a new leaf without blocking. Skips redundant wake-ups, which cost more than storing a leaf. */
-    synchronized void advanced() {
+    synchronized void onLeafAdded() {
         if (!advanced) {
             advanced = true;
             notifyAll();
@@ -100,20 +100,20 @@ final class CheckpointSigner implements AutoCloseable {
     }
 
     /** Re-signs the latest head if it was signed with keys other than the current ones. */
-    void rekeyed() {
+    void onKeysChanged() {
         rekeyed = true;
-        advanced();
+        onLeafAdded();
     }
 
     /** @throws LedgerException.Unavailable if this voter has never had a key */
-    synchronized Checkpoint newest() {
-        return newest.orElseThrow(() -> new LedgerException.Unavailable(
+    synchronized Checkpoint latest() {
+        return latest.orElseThrow(() -> new LedgerException.Unavailable(
                 "No checkpoint was signed here yet: this node is waiting for the log's key. Nothing is lost; retry later",
                 null));
     }
 
     private synchronized boolean covers(long size) {
-        return newest.filter(one -> one.head().size() >= size).isPresent();
+        return latest.filter(one -> one.head().size() >= size).isPresent();
     }
 
     /**
@@ -121,7 +121,7 @@ final class CheckpointSigner implements AutoCloseable {
      *
      * @throws LedgerException.Unavailable on timeout
      */
-    synchronized Checkpoint covering(long size, long millis) {
+    synchronized Checkpoint awaitCovering(long size, long millis) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (!covers(size)) {
             long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
@@ -132,54 +132,54 @@ final class CheckpointSigner implements AutoCloseable {
             notifyAll();
             pause(left);
         }
-        return newest();
+        return latest();
     }
 
     private void run() {
         while (awaitAdvance()) {
             try {
-                signNewest();
-                write(newest());
-                failed(false);
-            } catch (LedgerException.Unavailable notNow) {
-                LOG.warn("Cannot sign checkpoints at the moment: {}", notNow.getMessage());
-                failed(true);
+                signLatest();
+                write(latest());
+                setFailed(false);
+            } catch (LedgerException.Unavailable unavailable) {
+                LOG.warn("Cannot sign checkpoints at the moment: {}", unavailable.getMessage());
+                setFailed(true);
             } catch (RuntimeException | Error e) { // this thread must survive, or no checkpoint is ever signed again
                 LOG.error("Could not sign the latest checkpoint or write it to {}; retrying", file, e);
-                failed(true);
+                setFailed(true);
             }
         }
     }
 
     /** Signs and publishes in memory first, since waiting callers do not need the file. */
-    private void signNewest() {
-        Head head = store.head();
+    private void signLatest() {
+        TreeHead head = store.head();
         if (isSigned(head) && (!rekeyed || signedWith.equals(key.get().verifierKeys()))) {
             return; // only its file is missing
         }
-        LogKey present = key.get(); // must be read after the head; see ClusterLogKeyManager
-        Checkpoint next = present.sign(head, clock.instant());
-        signedWith = present.verifierKeys();
+        LogSigningKeys currentKeys = key.get(); // must be read after the head; see ClusterLogKeyManager
+        Checkpoint next = currentKeys.sign(head, clock.instant());
+        signedWith = currentKeys.verifierKeys();
         synchronized (this) {
-            newest = Optional.of(next);
+            latest = Optional.of(next);
             notifyAll();
         }
-        signed.accept(next);
+        listener.accept(next);
     }
 
-    private synchronized boolean isSigned(Head head) {
-        return newest.filter(one -> one.head().equals(head)).isPresent();
+    private synchronized boolean isSigned(TreeHead head) {
+        return latest.filter(one -> one.head().equals(head)).isPresent();
     }
 
-    private synchronized void failed(boolean now) {
+    private synchronized void setFailed(boolean now) {
         failed = now;
         advanced |= now && !closed;
     }
 
     /** @return whether there is something to sign, including leaves added just before closing */
     private synchronized boolean awaitAdvance() {
-        while (!closed && !(advanced && due())) {
-            pause(advanced ? Math.max(1, rest(failed ? AGAIN : BATCH)) : 0);
+        while (!closed && !(advanced && isDue())) {
+            pause(advanced ? Math.max(1, remainingMillis(failed ? RETRY_DELAY : BATCH_INTERVAL)) : 0);
         }
         boolean due = advanced;
         advanced = false;
@@ -188,12 +188,12 @@ final class CheckpointSigner implements AutoCloseable {
         return due;
     }
 
-    private boolean due() {
-        return failed ? rest(AGAIN) <= 0 : awaited || rest(BATCH) <= 0;
+    private boolean isDue() {
+        return failed ? remainingMillis(RETRY_DELAY) <= 0 : awaited || remainingMillis(BATCH_INTERVAL) <= 0;
     }
 
-    private long rest(Duration sinceLast) {
-        return sinceLast.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - signedAt);
+    private long remainingMillis(Duration interval) {
+        return interval.toMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - signedAt);
     }
 
     private void pause(long millis) {
@@ -206,7 +206,7 @@ final class CheckpointSigner implements AutoCloseable {
     }
 
     private void write(Checkpoint checkpoint) {
-        VoterFolder.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
+        VoterDirectory.write(file, checkpoint.note().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Signs any remaining leaves and stops; the latest checkpoint stays available. */

@@ -31,19 +31,19 @@ import org.chancery.ledger.NodeRole;
  * {@code standby voter-N} or {@code log-only voter-N} line per node with that role. A node without this file runs all
  * voters itself.
  *
- * @param number number of membership changes applied
+ * @param version number of membership changes applied
  * @param roles by node name; only non-engine roles of listed nodes are retained
  */
-record ClusterFile(String origin, long number, List<Place> places, List<Gone> gone, Map<String, NodeRole> roles) {
+record ClusterFile(String origin, long version, List<NodeEntry> nodes, List<RemovedNode> removed, Map<String, NodeRole> roles) {
 
-    private static final String HEAD = "chancery-cluster/1";
+    private static final String HEADER = "chancery-cluster/1";
 
-    private static final Pattern LINE = Pattern.compile("(voter-[1-9]\\d?) (\\S+):(\\d{1,5}) (\\S+)");
-    private static final Pattern GONE = Pattern.compile("gone (voter-[1-9]\\d?) (voter-[1-9]\\d?|-) (\\S+)");
+    private static final Pattern NODE_LINE = Pattern.compile("(voter-[1-9]\\d?) (\\S+):(\\d{1,5}) (\\S+)");
+    private static final Pattern REMOVED_LINE = Pattern.compile("gone (voter-[1-9]\\d?) (voter-[1-9]\\d?|-) (\\S+)");
 
     /** Creates the initial list of a new cluster. */
-    ClusterFile(String origin, List<Place> places) {
-        this(origin, 0, places, List.of(), Map.of());
+    ClusterFile(String origin, List<NodeEntry> nodes) {
+        this(origin, 0, nodes, List.of(), Map.of());
     }
 
     /**
@@ -51,10 +51,10 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
      *
      * @param successor its replacement; the removed node keeps voting until the replacement does
      */
-    record Gone(String id, Optional<String> successor, X509Certificate certificate) {}
+    record RemovedNode(String id, Optional<String> successor, X509Certificate certificate) {}
 
     /** A voter's address and certificate. */
-    record Place(String id, String host, int port, X509Certificate certificate) {
+    record NodeEntry(String id, String host, int port, X509Certificate certificate) {
 
         String address() {
             return host + ":" + port;
@@ -66,29 +66,29 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         }
 
         /** @throws IllegalArgumentException if the line is not {@code voter-N HOST:PORT CERTIFICATE} */
-        static Place parse(String line) {
-            Matcher parts = LINE.matcher(line);
+        static NodeEntry parse(String line) {
+            Matcher parts = NODE_LINE.matcher(line);
             if (!parts.matches()) {
                 throw new IllegalArgumentException("it is not 'voter-N HOST:PORT CERTIFICATE'");
             }
-            return new Place(
+            return new NodeEntry(
                     parts.group(1),
                     parts.group(2),
                     Integer.parseInt(parts.group(3)),
-                    ClusterFile.certificate(parts.group(1), parts.group(4)));
+                    ClusterFile.parseCertificate(parts.group(1), parts.group(4)));
         }
     }
 
     ClusterFile {
-        places = List.copyOf(places);
-        gone = List.copyOf(gone);
-        List<String> ids = places.stream().map(Place::id).toList();
+        nodes = List.copyOf(nodes);
+        removed = List.copyOf(removed);
+        List<String> ids = nodes.stream().map(NodeEntry::id).toList();
         roles = roles.entrySet().stream()
                 .filter(role -> ids.contains(role.getKey()) && role.getValue() != NodeRole.ENGINE)
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    static Path in(Path data) {
+    static Path pathIn(Path data) {
         return data.resolve("cluster");
     }
 
@@ -97,53 +97,53 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
      * @throws LedgerException.Unavailable if the file is invalid, with the line number
      */
     static Optional<ClusterFile> read(Path data) {
-        return VoterFolder.read(in(data)).map(bytes -> parse(in(data), new String(bytes, StandardCharsets.UTF_8)));
+        return VoterDirectory.read(pathIn(data)).map(bytes -> parse(pathIn(data), new String(bytes, StandardCharsets.UTF_8)));
     }
 
     /**
-     * @param why explains why the shared state cannot be changed on a single node
+     * @param reason explains why the shared state cannot be changed on a single node
      * @throws LedgerException.Unavailable if the directory belongs to a cluster node
      */
-    static void requireNone(Path data, String why) {
+    static void requireStandalone(Path data, String reason) {
         if (read(data).isPresent()) {
             throw new LedgerException.Unavailable(
-                    data + " belongs to a node of a cluster. " + why + ". Nothing was changed", null);
+                    data + " belongs to a node of a cluster. " + reason + ". Nothing was changed", null);
         }
     }
 
     /** @throws LedgerException.Unavailable if the text is invalid, with the line number */
     static ClusterFile parse(Path file, String text) {
         List<String> lines = text.lines().toList();
-        String[] head = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ");
-        if (head.length < 2
-                || head.length > 3
-                || !head[0].equals(HEAD)
-                || head.length == 3 && !head[2].matches("\\d{1,9}")) {
-            throw unusable(file, 1, "it does not begin with '" + HEAD + " ORIGIN'");
+        String[] header = lines.isEmpty() ? new String[0] : lines.getFirst().split(" ");
+        if (header.length < 2
+                || header.length > 3
+                || !header[0].equals(HEADER)
+                || header.length == 3 && !header[2].matches("\\d{1,9}")) {
+            throw unusable(file, 1, "it does not begin with '" + HEADER + " ORIGIN'");
         }
-        List<Place> places = new ArrayList<>();
-        List<Gone> gone = new ArrayList<>();
+        List<NodeEntry> nodes = new ArrayList<>();
+        List<RemovedNode> removed = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         Map<String, NodeRole> roles = new HashMap<>();
         for (int i = 1; i < lines.size(); i++) {
-            String[] words = lines.get(i).split(" ", 2);
-            Optional<NodeRole> role = NodeRole.of(words[0]);
-            if (role.isPresent() && words.length == 2 && ids.contains(words[1])) {
-                roles.put(words[1], role.get());
+            String[] fields = lines.get(i).split(" ", 2);
+            Optional<NodeRole> role = NodeRole.of(fields[0]);
+            if (role.isPresent() && fields.length == 2 && ids.contains(fields[1])) {
+                roles.put(fields[1], role.get());
                 continue;
             }
             try {
-                Matcher removed = GONE.matcher(lines.get(i));
-                if (removed.matches()) {
-                    gone.add(new Gone(
-                            removed.group(1),
-                            Optional.of(removed.group(2)).filter(id -> !id.equals("-")),
-                            certificate(removed.group(1), removed.group(3))));
+                Matcher removal = REMOVED_LINE.matcher(lines.get(i));
+                if (removal.matches()) {
+                    removed.add(new RemovedNode(
+                            removal.group(1),
+                            Optional.of(removal.group(2)).filter(id -> !id.equals("-")),
+                            parseCertificate(removal.group(1), removal.group(3))));
                 } else {
-                    places.add(Place.parse(lines.get(i)));
+                    nodes.add(NodeEntry.parse(lines.get(i)));
                 }
                 String id =
-                        removed.matches() ? removed.group(1) : places.getLast().id();
+                        removal.matches() ? removal.group(1) : nodes.getLast().id();
                 if (!ids.add(id)) {
                     throw new IllegalArgumentException(id + " is named twice");
                 }
@@ -151,10 +151,10 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
                 throw unusable(file, i + 1, e.getMessage());
             }
         }
-        return new ClusterFile(head[1], head.length == 3 ? Long.parseLong(head[2]) : 0, places, gone, roles);
+        return new ClusterFile(header[1], header.length == 3 ? Long.parseLong(header[2]) : 0, nodes, removed, roles);
     }
 
-    private static X509Certificate certificate(String id, String text) {
+    private static X509Certificate parseCertificate(String id, String text) {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(
@@ -164,9 +164,9 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         }
     }
 
-    private static LedgerException.Unavailable unusable(Path file, int line, String why) {
+    private static LedgerException.Unavailable unusable(Path file, int line, String reason) {
         return new LedgerException.Unavailable(
-                file + " cannot be used, line " + line + ": " + why
+                file + " cannot be used, line " + line + ": " + reason
                         + ". Nothing was started; fix that line. If you copy the file from another node instead, run"
                         + " './chancery join --renew' here before the next start: a group key added in the meantime"
                         + " would be missing otherwise",
@@ -175,20 +175,20 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
 
     /** Writes the file atomically. It is world-readable, as it holds no secrets. */
     void write(Path data) {
-        VoterFolder.writePublic(in(data), text().getBytes(StandardCharsets.UTF_8));
+        VoterDirectory.writePublic(pathIn(data), text().getBytes(StandardCharsets.UTF_8));
     }
 
     String text() {
-        StringBuilder text = new StringBuilder(HEAD + " " + origin + (number == 0 ? "" : " " + number) + "\n");
-        places.forEach(place -> text.append(place.line()).append('\n'));
-        gone.forEach(one -> text.append("gone ")
+        StringBuilder text = new StringBuilder(HEADER + " " + origin + (version == 0 ? "" : " " + version) + "\n");
+        nodes.forEach(node -> text.append(node.line()).append('\n'));
+        removed.forEach(one -> text.append("gone ")
                 .append(one.id())
                 .append(' ')
                 .append(one.successor().orElse("-"))
                 .append(' ')
                 .append(base64(one.certificate()))
                 .append('\n'));
-        new TreeMap<>(roles).forEach((id, role) -> text.append(role.word() + " " + id + '\n'));
+        new TreeMap<>(roles).forEach((id, role) -> text.append(role.label() + " " + id + '\n'));
         return text.toString();
     }
 
@@ -196,12 +196,12 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         return roles.getOrDefault(id, NodeRole.ENGINE);
     }
 
-    List<String> having(NodeRole role) {
-        return places.stream().map(Place::id).filter(id -> role(id) == role).toList();
+    List<String> idsWithRole(NodeRole role) {
+        return nodes.stream().map(NodeEntry::id).filter(id -> role(id) == role).toList();
     }
 
-    Optional<Place> place(String id) {
-        return places.stream().filter(place -> place.id().equals(id)).findFirst();
+    Optional<NodeEntry> findNode(String id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
     private static String base64(X509Certificate certificate) {
@@ -212,17 +212,17 @@ record ClusterFile(String origin, long number, List<Place> places, List<Gone> go
         }
     }
 
-    boolean isGone(String id) {
-        return gone.stream().anyMatch(one -> one.id().equals(id));
+    boolean isRemoved(String id) {
+        return removed.stream().anyMatch(one -> one.id().equals(id));
     }
 
     Set<X509Certificate> certificates() {
-        return places.stream().map(Place::certificate).collect(Collectors.toUnmodifiableSet());
+        return nodes.stream().map(NodeEntry::certificate).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Returns whether all nodes use loopback addresses, so that losing this machine's disk loses the log. */
-    boolean onOneMachine() {
-        return places.stream().allMatch(place -> isLoopback(place.host()));
+    boolean isSingleMachine() {
+        return nodes.stream().allMatch(node -> isLoopback(node.host()));
     }
 
     private static boolean isLoopback(String host) {

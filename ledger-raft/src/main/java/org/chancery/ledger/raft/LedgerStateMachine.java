@@ -17,7 +17,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.chancery.ledger.Entry;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
@@ -30,53 +30,53 @@ import org.chancery.ledger.log.LogStore;
  * applied Raft index is stored with the leaf, so a restart resumes there and reapplying is idempotent.
  *
  * <p>The store is the snapshot: taking one syncs it. A voter that needs purged entries copies the leaves from the
- * leader's store ({@link LeafCopy}).
+ * leader's store ({@link LeafTransfer}).
  */
-final class LedgerStateMachine extends DurableMachine {
+final class LedgerStateMachine extends DurableStateMachine {
 
     private final LogStore store;
-    private final NodeWatch nodes;
-    private final LeafDelivery delivery;
-    private final Function<ByteString, CompletableFuture<ByteString>> questions;
-    private final Runnable advanced;
-    private final LeafCopy.Source peers;
-    private final Consumer<LedgerException> broken;
+    private final LogObserver observer;
+    private final LeafDispatcher dispatcher;
+    private final Function<ByteString, CompletableFuture<ByteString>> rpcHandler;
+    private final Runnable leafListener;
+    private final LeafTransfer.Source peers;
+    private final Consumer<LedgerException> failureListener;
 
     /**
-     * @param nodes notified of entries and configurations that may affect the cluster
-     * @param questions handles peer requests outside the log
-     * @param advanced called on the apply thread after each new leaf
+     * @param observer notified of entries and configurations that may affect the cluster
+     * @param rpcHandler handles peer requests outside the log
+     * @param leafListener called on the apply thread after each new leaf
      * @param peers source of leaves that the leader's Raft log no longer has
-     * @param broken notified when this voter can no longer apply entries; Raft then closes it
+     * @param failureListener notified when this voter can no longer apply entries; Raft then closes it
      */
     LedgerStateMachine(
             LogStore store,
-            NodeWatch nodes,
-            LeafDelivery delivery,
-            Function<ByteString, CompletableFuture<ByteString>> questions,
-            Runnable advanced,
-            LeafCopy.Source peers,
-            Consumer<LedgerException> broken) {
+            LogObserver observer,
+            LeafDispatcher dispatcher,
+            Function<ByteString, CompletableFuture<ByteString>> rpcHandler,
+            Runnable leafListener,
+            LeafTransfer.Source peers,
+            Consumer<LedgerException> failureListener) {
         this.store = store;
-        this.nodes = nodes;
-        this.delivery = delivery;
-        this.questions = questions;
-        this.advanced = advanced;
+        this.observer = observer;
+        this.dispatcher = dispatcher;
+        this.rpcHandler = rpcHandler;
+        this.leafListener = leafListener;
         this.peers = peers;
-        this.broken = broken;
+        this.failureListener = failureListener;
         // Recovered data may not be durable yet, and Raft is about to rely on it.
         store.sync();
-        startAfter(applied());
+        startAfter(appliedPosition());
     }
 
     @Override
     public long takeSnapshot() {
-        AtomicReference<TermIndex> reached = new AtomicReference<>();
-        inOrder(() -> {
-            reached.set(applied());
+        AtomicReference<TermIndex> position = new AtomicReference<>();
+        applyLocked(() -> {
+            position.set(appliedPosition());
             store.sync();
         });
-        return reached(reached.get());
+        return markDurable(position.get());
     }
 
     /**
@@ -86,145 +86,145 @@ final class LedgerStateMachine extends DurableMachine {
     @Override
     public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
         TransactionContext transaction = super.startTransaction(request);
-        List<Proposal> proposals = ProposalBatch.decode(request.getMessage().getContent());
-        return proposals.stream().anyMatch(one -> delivery.withdrawn(one.entry().id()))
-                ? transaction.setException(new Proposing.Withdrawn())
+        List<EntryProposal> proposals = ProposalBatch.decode(request.getMessage().getContent());
+        return proposals.stream().anyMatch(one -> dispatcher.isWithdrawn(one.entry().id()))
+                ? transaction.setException(new ProposalBatcher.WithdrawnException())
                 : transaction.setStateMachineContext(proposals);
     }
 
     @Override
     public TransactionContext preAppendTransaction(TransactionContext transaction) throws IOException {
-        List<Proposal> proposals = proposals(transaction);
+        List<EntryProposal> proposals = proposals(transaction);
         for (int i = 0; i < proposals.size(); i++) {
-            if (!delivery.propose(proposals.get(i).entry().id())) {
+            if (!dispatcher.markProposed(proposals.get(i).entry().id())) {
                 proposals
                         .subList(0, i)
-                        .forEach(other -> delivery.notProposed(other.entry().id()));
-                throw new Proposing.Withdrawn();
+                        .forEach(other -> dispatcher.unmarkProposed(other.entry().id()));
+                throw new ProposalBatcher.WithdrawnException();
             }
         }
         return transaction;
     }
 
     @SuppressWarnings("unchecked") // set by startTransaction
-    private static List<Proposal> proposals(TransactionContext transaction) {
-        return (List<Proposal>) transaction.getStateMachineContext();
+    private static List<EntryProposal> proposals(TransactionContext transaction) {
+        return (List<EntryProposal>) transaction.getStateMachineContext();
     }
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto raftEntry = transaction.getLogEntry();
-        List<Proposal> proposals =
+        List<EntryProposal> proposals =
                 ProposalBatch.decode(raftEntry.getStateMachineLogEntry().getLogData());
-        inOrder(() -> apply(proposals, raftEntry.getTerm(), raftEntry.getIndex()));
+        applyLocked(() -> apply(proposals, raftEntry.getTerm(), raftEntry.getIndex()));
         updateLastAppliedTermIndex(raftEntry.getTerm(), raftEntry.getIndex());
         return CompletableFuture.completedFuture(Message.EMPTY);
     }
 
     /** Applies a change under the dispatcher's lock. A failure is reported and stops this voter only. */
-    private void inOrder(Runnable change) {
+    private void applyLocked(Runnable change) {
         try {
-            synchronized (delivery) {
+            synchronized (dispatcher) {
                 change.run();
             }
         } catch (LedgerException e) {
-            broken.accept(e);
+            failureListener.accept(e);
             throw e;
         } catch (RuntimeException e) {
-            broken.accept(new LedgerException.Unavailable("This voter cannot apply an entry of the log: " + e, e));
+            failureListener.accept(new LedgerException.Unavailable("This voter cannot apply an entry of the log: " + e, e));
             throw e;
         }
     }
 
-    private void apply(List<Proposal> proposals, long term, long index) {
-        List<Entry> records = new ArrayList<>(proposals.size());
-        for (Proposal proposal : proposals) {
-            if (proposal.decidedIn() == term) {
+    private void apply(List<EntryProposal> proposals, long term, long index) {
+        List<LedgerEntry> records = new ArrayList<>(proposals.size());
+        for (EntryProposal proposal : proposals) {
+            if (proposal.decisionTerm() == term) {
                 records.add(proposal.entry());
             } else {
-                delivery.refused(proposal.entry().id(), new LedgerException.StaleTerm(proposal.decidedIn(), term));
+                dispatcher.onRejected(proposal.entry().id(), new LedgerException.StaleTerm(proposal.decisionTerm(), term));
             }
         }
         long next = store.size();
         for (int i = 0; i < records.size(); i++) {
-            nodes.read(next + i, records.get(i).id(), records.get(i).publicPart());
+            observer.onEntry(next + i, records.get(i).id(), records.get(i).publicPart());
         }
         List<Long> leaves = store.append(term, index, records);
         for (int i = 0; i < leaves.size(); i++) {
-            Entry entry = records.get(i);
+            LedgerEntry entry = records.get(i);
             if (leaves.get(i) == next) {
-                added(new Leaf(next++, term, entry.id(), entry.publicPart(), entry.privatePart()));
+                onLeafAdded(new Leaf(next++, term, entry.id(), entry.publicPart(), entry.privatePart()));
             } else {
-                delivery.repeated(store.find(entry.id()).orElseThrow());
+                dispatcher.onDuplicate(store.find(entry.id()).orElseThrow());
             }
         }
     }
 
-    private void added(Leaf leaf) {
-        delivery.committed(leaf);
-        advanced.run();
+    private void onLeafAdded(Leaf leaf) {
+        dispatcher.onCommitted(leaf);
+        leafListener.run();
     }
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        inOrder(() -> store.applied(term, index));
+        applyLocked(() -> store.markApplied(term, index));
         super.notifyTermIndexUpdated(term, index);
     }
 
     /** Ignores out-of-order configurations: a voter copying leaves receives a later one before the earlier ones. */
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
-        inOrder(() -> {
+        applyLocked(() -> {
             if (store.lastApplied().index() == index - 1) {
-                nodes.voting(configuration);
+                observer.onConfiguration(configuration);
             }
         });
     }
 
     @Override
     public CompletableFuture<Message> query(Message request) {
-        return Questions.isOne(request.getContent())
-                ? questions.apply(request.getContent()).thenApply(Message::valueOf)
+        return PeerRpc.isRpcRequest(request.getContent())
+                ? rpcHandler.apply(request.getContent()).thenApply(Message::valueOf)
                 : CompletableFuture.completedFuture(
-                        Message.valueOf(LeafCopy.answer(request.getContent(), store, delivery)));
+                        Message.valueOf(LeafTransfer.handle(request.getContent(), store, dispatcher)));
     }
 
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstAvailable) {
-        peers.met(role.getFollowerInfo().getLeaderInfo().getId());
-        return LeafCopy.inBackground(
-                        peers, role.getFollowerInfo().getLeaderInfo().getId().getId(), this::copied, store)
-                .thenApply(this::copyComplete)
-                .whenComplete((reached, failure) -> copyFailed(failure));
+        peers.registerLeader(role.getFollowerInfo().getLeaderInfo().getId());
+        return LeafTransfer.copyAsync(
+                        peers, role.getFollowerInfo().getLeaderInfo().getId().getId(), this::appendCopied, store)
+                .thenApply(this::onCopyComplete)
+                .whenComplete((position, failure) -> onCopyFailed(failure));
     }
 
     /** Appends a leaf copied from a peer's store. */
-    private void copied(Leaf leaf) {
-        inOrder(() -> {
+    private void appendCopied(Leaf leaf) {
+        applyLocked(() -> {
             if (leaf.index() != store.head().size()) {
                 return;
             }
-            nodes.read(leaf.index(), leaf.id(), leaf.publicPart());
-            if (store.copy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()) == leaf.index()) {
-                added(leaf);
+            observer.onEntry(leaf.index(), leaf.id(), leaf.publicPart());
+            if (store.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()) == leaf.index()) {
+                onLeafAdded(leaf);
             }
         });
     }
 
-    private TermIndex copyComplete(TermIndex reached) {
-        inOrder(() -> {
-            store.applied(reached.getTerm(), reached.getIndex());
+    private TermIndex onCopyComplete(TermIndex position) {
+        applyLocked(() -> {
+            store.markApplied(position.getTerm(), position.getIndex());
             store.sync();
         });
-        reached(reached);
-        return reached;
+        markDurable(position);
+        return position;
     }
 
     /** Closes the voter if its store failed on the copy thread, which Raft would not notice. */
-    private void copyFailed(Throwable failure) {
+    private void onCopyFailed(Throwable failure) {
         if (failure instanceof CompletionException && failure.getCause() instanceof LedgerException cause) {
             if (cause instanceof LedgerException.DamagedStore) {
-                broken.accept(cause);
+                failureListener.accept(cause);
             }
             getServer()
                     .thenAccept(server -> Thread.ofPlatform()
@@ -234,15 +234,15 @@ final class LedgerStateMachine extends DurableMachine {
                                 try {
                                     server.close();
                                 } catch (IOException e) {
-                                    broken.accept(
+                                    failureListener.accept(
                                             new LedgerException.Unavailable("Voter did not close cleanly: " + e, e));
                                 }
                             }));
         }
     }
 
-    private TermIndex applied() {
-        LogStore.Applied applied = store.lastApplied();
+    private TermIndex appliedPosition() {
+        LogStore.RaftPosition applied = store.lastApplied();
         return applied.index() < 0
                 ? TermIndex.valueOf(0, RaftLog.INVALID_LOG_INDEX)
                 : TermIndex.valueOf(applied.term(), applied.index());

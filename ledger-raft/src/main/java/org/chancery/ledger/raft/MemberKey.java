@@ -65,19 +65,19 @@ final class MemberKey {
     }
 
     /** Reads the key, or creates it. */
-    static MemberKey in(Path file, String member) {
+    static MemberKey loadOrCreate(Path file, String member) {
         Path passwordFile = passwordOf(file);
         try {
-            if (VoterFolder.read(file).isEmpty()) {
+            if (VoterDirectory.read(file).isEmpty()) {
                 String password = UUID.randomUUID() + "-" + UUID.randomUUID();
                 // The password first: a key whose password is missing would be lost.
-                VoterFolder.writeDurably(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
-                VoterFolder.writeDurably(file, create(member, password.toCharArray()));
+                VoterDirectory.writeDurably(passwordFile, password.getBytes(StandardCharsets.US_ASCII));
+                VoterDirectory.writeDurably(file, create(member, password.toCharArray()));
             }
-            byte[] password = VoterFolder.read(passwordFile)
+            byte[] password = VoterDirectory.read(passwordFile)
                     .orElseThrow(() -> new IOException("its password " + passwordFile + " is missing"));
             return read(
-                    VoterFolder.read(file).orElseThrow(),
+                    VoterDirectory.read(file).orElseThrow(),
                     new String(password, StandardCharsets.US_ASCII).strip().toCharArray());
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new LedgerException.Unavailable("Member key " + file + " cannot be used: " + e, e);
@@ -92,14 +92,14 @@ final class MemberKey {
         } catch (IOException e) {
             throw new LedgerException.Unavailable("Member key " + file + " cannot be replaced: " + e, e);
         }
-        return in(file, member);
+        return loadOrCreate(file, member);
     }
 
     /** Copies a key over another. Can be repeated if interrupted. */
     static void copy(Path from, Path to) throws IOException {
         // Password first: it invalidates the old key, and the new one is still at its source.
-        VoterFolder.writeDurably(passwordOf(to), Files.readAllBytes(passwordOf(from)));
-        VoterFolder.writeDurably(to, Files.readAllBytes(from));
+        VoterDirectory.writeDurably(passwordOf(to), Files.readAllBytes(passwordOf(from)));
+        VoterDirectory.writeDurably(to, Files.readAllBytes(from));
     }
 
     static void delete(Path file) throws IOException {
@@ -203,10 +203,10 @@ final class MemberKey {
             throws GeneralSecurityException, OperatorCreationException, IOException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));
-        KeyPair made = generator.generateKeyPair();
+        KeyPair generated = generator.generateKeyPair();
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, password);
-        keys.setKeyEntry(ALIAS, made.getPrivate(), password, new X509Certificate[] {selfSigned(made, member)});
+        keys.setKeyEntry(ALIAS, generated.getPrivate(), password, new X509Certificate[] {selfSigned(generated, member)});
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         keys.store(out, password);
         return out.toByteArray();
@@ -231,9 +231,9 @@ final class MemberKey {
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(new ByteArrayInputStream(file), password);
         PrivateKey secret = (ECPrivateKey) keys.getKey(ALIAS, password);
-        AsymmetricKeyParameter open = PublicKeyFactory.createKey(SubjectPublicKeyInfo.getInstance(
+        AsymmetricKeyParameter publicKey = PublicKeyFactory.createKey(SubjectPublicKeyInfo.getInstance(
                 keys.getCertificate(ALIAS).getPublicKey().getEncoded()));
         return new MemberKey(
-                new AsymmetricCipherKeyPair(open, PrivateKeyFactory.createKey(secret.getEncoded())), keys, password);
+                new AsymmetricCipherKeyPair(publicKey, PrivateKeyFactory.createKey(secret.getEncoded())), keys, password);
     }
 }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 final class MemberTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberTls.class);
-    private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
+    private static final Duration LOG_INTERVAL = Duration.ofMinutes(1);
 
     private MemberTls() {}
 
@@ -39,38 +39,38 @@ final class MemberTls {
                 GrpcTlsConfig.newBuilder()
                         .setName("members")
                         .setKeyManager(own.keyManager())
-                        .setTrustManager(new Members(group))
+                        .setTrustManager(new MemberTrustManager(group))
                         .setMutualTls(true)
                         .setSslProvider(SslProvider.JDK)
                         .setProtocols("TLSv1.3")
                         .build());
         GrpcConfigKeys.Server.setServicesCustomizer(
-                parameters, (server, types) -> server.intercept(new MembersOnly(group)));
+                parameters, (server, types) -> server.intercept(new MemberAuthInterceptor(group)));
         return parameters;
     }
 
     /** Trusts only group members. Extending the extended trust manager skips host name checks. */
-    private static final class Members extends X509ExtendedTrustManager {
+    private static final class MemberTrustManager extends X509ExtendedTrustManager {
 
         private final Supplier<Set<X509Certificate>> group;
-        private final AtomicLong toldAt = new AtomicLong();
+        private final AtomicLong lastLoggedAt = new AtomicLong();
 
-        Members(Supplier<Set<X509Certificate>> group) {
+        MemberTrustManager(Supplier<Set<X509Certificate>> group) {
             this.group = group;
         }
 
         private void check(X509Certificate[] chain) throws CertificateException {
             if (chain == null || chain.length == 0 || !group.get().contains(chain[0])) {
-                refused(chain);
+                logRejection(chain);
                 throw new CertificateException("the peer is not a member of this group");
             }
         }
 
         /** Logs a rejected peer, with rate limiting. */
-        private void refused(X509Certificate[] chain) {
+        private void logRejection(X509Certificate[] chain) {
             long now = System.nanoTime();
-            long last = toldAt.get();
-            if ((last == 0 || now - last > TELL_AGAIN.toNanos()) && toldAt.compareAndSet(last, now)) {
+            long last = lastLoggedAt.get();
+            if ((last == 0 || now - last > LOG_INTERVAL.toNanos()) && lastLoggedAt.compareAndSet(last, now)) {
                 LOG.warn(
                         "Rejected a connection from outside this group: it presented {}",
                         chain == null || chain.length == 0

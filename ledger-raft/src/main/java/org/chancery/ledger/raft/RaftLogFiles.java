@@ -33,14 +33,14 @@ final class RaftLogFiles {
     /** {@code log_FIRST-LAST} is closed, {@code log_inprogress_FIRST} is being written. */
     private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-(\\d+))?");
 
-    private static final String VOTING = "raft-meta.conf";
+    private static final String CONFIGURATION_FILE = "raft-meta.conf";
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftLogFiles.class);
 
     private RaftLogFiles() {}
 
     /** Index of the first entry that is on disk in {@code <group>/current}; empty if there is no segment. */
-    static Optional<Long> first(Path current) {
+    static Optional<Long> firstIndex(Path current) {
         if (!Files.isDirectory(current)) {
             return Optional.empty();
         }
@@ -70,7 +70,7 @@ final class RaftLogFiles {
                     .filter(Objects::nonNull)
                     .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
                     .toList();
-            if (segments.isEmpty() || last(segments) >= applied) {
+            if (segments.isEmpty() || lastIndex(segments) >= applied) {
                 return;
             }
             LOG.info("The Raft log in {} ends before applied entry {}: starting a new log", current, applied);
@@ -90,46 +90,46 @@ final class RaftLogFiles {
     }
 
     /**
-     * Returns the last entry's index; an open segment may be empty. {@link OpenSegment} has already removed a torn
-     * tail.
+     * Returns the last entry's index; an open segment may be empty. {@link RaftSegmentRepair} has already removed a
+     * torn tail.
      */
-    private static long last(List<LogSegmentPath> segments) throws IOException {
+    private static long lastIndex(List<LogSegmentPath> segments) throws IOException {
         AtomicLong last = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
         for (LogSegmentPath segment : segments.subList(Math.max(0, segments.size() - 2), segments.size())) {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
-                    SizeInBytes.valueOf(RaftSettings.LONGEST_ENTRY),
+                    SizeInBytes.valueOf(RaftSettings.MAX_ENTRY_BYTES),
                     CorruptionPolicy.EXCEPTION,
                     null,
                     entry -> last.set(entry.getIndex()));
-            long named = named(segment.getPath());
-            if (named > last.get()) {
-                throw new IOException(segment.getPath() + " ends with entry " + last + " instead of " + named);
+            long expectedLast = lastIndexInName(segment.getPath());
+            if (expectedLast > last.get()) {
+                throw new IOException(segment.getPath() + " ends with entry " + last + " instead of " + expectedLast);
             }
         }
         return last.get();
     }
 
     /** The last entry of a closed segment; -1 for an open one. */
-    private static long named(Path segment) {
+    private static long lastIndexInName(Path segment) {
         Matcher name = SEGMENT.matcher(segment.getFileName().toString());
         return name.matches() && name.group(2) != null ? Long.parseLong(name.group(2)) : RaftLog.INVALID_LOG_INDEX;
     }
 
     /** Returns whether the term and vote are stored. Without them a voter could vote twice in a term. */
-    static boolean remembersVotes(Path current) {
-        return Files.exists(votes(current));
+    static boolean hasVoteRecord(Path current) {
+        return Files.exists(voteFile(current));
     }
 
     /** Returns Raft's file with the lines {@code term=} and {@code votedFor=}. */
-    static Path votes(Path current) {
+    static Path voteFile(Path current) {
         return current.resolve("raft-meta");
     }
 
     /** Reads the voters of the last stored configuration before Raft starts; empty if there is none. */
-    static Set<String> voting(Path current) {
-        Path file = current.resolve(VOTING);
+    static Set<String> readVoters(Path current) {
+        Path file = current.resolve(CONFIGURATION_FILE);
         if (!Files.exists(file)) {
             return Set.of();
         }
@@ -143,9 +143,9 @@ final class RaftLogFiles {
     }
 
     /** Stores these peers as the initial configuration, as the first leader would in its first entry. */
-    static void writeVoting(Path current, List<RaftPeer> peers) {
-        VoterFolder.writeDurably(
-                current.resolve(VOTING),
+    static void writeVoters(Path current, List<RaftPeer> peers) {
+        VoterDirectory.writeDurably(
+                current.resolve(CONFIGURATION_FILE),
                 LogEntryProto.newBuilder()
                         .setConfigurationEntry(
                                 RaftConfigurationProto.newBuilder().addAllPeers(ProtoUtils.toRaftPeerProtos(peers)))

@@ -17,9 +17,9 @@ import org.chancery.ledger.Ledger;
  *
  * @param snapshotEvery Raft entries after which the store is synced and the Raft log purged
  * @param elections the election timeouts
- * @param inCluster the election timeouts to use on a cluster node
+ * @param clusterElections the election timeouts to use on a cluster node
  */
-record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
+record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts clusterElections) {
 
     /** The minimum and maximum election timeout. */
     record Timeouts(Duration min, Duration max) {
@@ -37,47 +37,47 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
         static final Timeouts CLUSTER = new Timeouts(Duration.ofMillis(800), Duration.ofMillis(1_300));
     }
 
-    static final RaftSettings USUAL = new RaftSettings(4_096);
+    static final RaftSettings DEFAULT = new RaftSettings(4_096);
 
-    /** Size of a log segment; an entry of this size closes the open one (see {@link PersonKeyChange.Roll}). */
+    /** Size of a log segment; an entry of this size closes the open one (see {@link SubjectKeyChange.RollSegment}). */
     static final int SEGMENT_BYTES = 512 * 1024;
 
     /** Room for the longest entry and its framing. Ratis allocates one such buffer per group and voter. */
-    static final long LONGEST_ENTRY = Ledger.MAX_PRIVATE_BYTES + Ledger.MAX_PUBLIC_BYTES + 64 * 1024L;
+    static final long MAX_ENTRY_BYTES = Ledger.MAX_PRIVATE_BYTES + Ledger.MAX_PUBLIC_BYTES + 64 * 1024L;
 
     /**
      * The leader retries a failing follower indefinitely, and faster than any election timeout. A voter that lost its
      * log learns its group from the second message; if that were late, it would start an election without peers and
      * Ratis would close it.
      */
-    private static final String TRY_AGAIN = "1ms,10, 200ms,2000000000";
+    private static final String APPENDER_RETRY_POLICY = "1ms,10, 200ms,2000000000";
 
     /** A follower counts as responsive for this long: 1.5 times the longest heartbeat interval. */
-    static final Duration ANSWERED_RECENTLY = Duration.ofMillis(1_125);
+    static final Duration RESPONSIVE_WITHIN = Duration.ofMillis(1_125);
 
     RaftSettings(int snapshotEvery) {
         this(snapshotEvery, Timeouts.ONE_PROCESS, Timeouts.CLUSTER);
     }
 
-    RaftSettings ofCluster() {
-        return new RaftSettings(snapshotEvery, inCluster, inCluster);
+    RaftSettings forCluster() {
+        return new RaftSettings(snapshotEvery, clusterElections, clusterElections);
     }
 
     /**
      * @param address the listen address
      * @param first whether it starts an election immediately while the others wait
      */
-    RaftProperties properties(VoterFolder folder, InetSocketAddress address, boolean first) {
+    RaftProperties properties(VoterDirectory directory, InetSocketAddress address, boolean first) {
         RaftProperties properties = new RaftProperties();
         RaftConfigKeys.Rpc.setType(properties, new CatchUpAppender.Rpc());
-        network(properties, address);
-        RaftServerConfigKeys.setStorageDir(properties, List.of(folder.raft().toFile()));
+        configureNetwork(properties, address);
+        RaftServerConfigKeys.setStorageDir(properties, List.of(directory.raft().toFile()));
         RaftServerConfigKeys.setRemovedGroupsDir(
-                properties, folder.removedGroups().toFile());
-        elections(properties, first);
-        log(properties);
-        underWay(properties);
-        snapshots(properties);
+                properties, directory.removedGroups().toFile());
+        configureElections(properties, first);
+        configureLog(properties);
+        configureWriteLimits(properties);
+        configureSnapshots(properties);
         // A long pause of the JVM must not close the server: after it, an election settles who leads.
         RaftServerConfigKeys.setCloseThreshold(properties, TimeDuration.valueOf(1, TimeUnit.DAYS));
         RaftServerConfigKeys.ThreadPool.setProxySize(properties, 4);
@@ -86,22 +86,22 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
         return properties;
     }
 
-    private static void network(RaftProperties properties, InetSocketAddress address) {
+    private static void configureNetwork(RaftProperties properties, InetSocketAddress address) {
         GrpcConfigKeys.Server.setHost(properties, address.getHostString());
         GrpcConfigKeys.Server.setPort(properties, address.getPort());
         GrpcConfigKeys.Server.setAsyncRequestThreadPoolSize(properties, 8);
-        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(LONGEST_ENTRY + (2 << 20)));
+        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + (2 << 20)));
         RaftServerConfigKeys.Rpc.setRequestTimeout(properties, TimeDuration.valueOf(1_500, TimeUnit.MILLISECONDS));
     }
 
     /** Returns the properties for a client that is not a running member. */
-    static RaftProperties ofClient() {
+    static RaftProperties clientProperties() {
         RaftProperties properties = new RaftProperties();
-        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(LONGEST_ENTRY + (2 << 20)));
+        GrpcConfigKeys.setMessageSizeMax(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + (2 << 20)));
         return properties;
     }
 
-    private void elections(RaftProperties properties, boolean first) {
+    private void configureElections(RaftProperties properties, boolean first) {
         RaftServerConfigKeys.Rpc.setTimeoutMin(
                 properties, millis(elections.min().toMillis()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(
@@ -114,11 +114,11 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
         RaftServerConfigKeys.Read.setOption(properties, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     }
 
-    private static void log(RaftProperties properties) {
+    private static void configureLog(RaftProperties properties) {
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, TimeDuration.ZERO);
-        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, TRY_AGAIN);
-        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(LONGEST_ENTRY));
-        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(LONGEST_ENTRY + 8));
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(properties, APPENDER_RETRY_POLICY);
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES));
+        RaftServerConfigKeys.Log.setWriteBufferSize(properties, SizeInBytes.valueOf(MAX_ENTRY_BYTES + 8));
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, SizeInBytes.valueOf(64 * 1024));
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 3);
@@ -126,16 +126,16 @@ record RaftSettings(int snapshotEvery, Timeouts elections, Timeouts inCluster) {
     }
 
     /**
-     * Raises the pending-write limits. Few entries are in flight ({@link Proposing}), but Ratis leaks the permit of an
-     * entry rejected just before the append, until leadership changes. With the default of 4,096, that many abandoned
-     * appends would block all others.
+     * Raises the pending-write limits. Few entries are in flight ({@link ProposalBatcher}), but Ratis leaks the permit
+     * of an entry rejected just before the append, until leadership changes. With the default of 4,096, that many
+     * abandoned appends would block all others.
      */
-    private static void underWay(RaftProperties properties) {
+    private static void configureWriteLimits(RaftProperties properties) {
         RaftServerConfigKeys.Write.setElementLimit(properties, 65_536);
         RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf(256 << 20));
     }
 
-    private void snapshots(RaftProperties properties) {
+    private void configureSnapshots(RaftProperties properties) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, snapshotEvery);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);

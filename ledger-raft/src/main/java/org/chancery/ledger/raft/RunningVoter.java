@@ -8,66 +8,66 @@ import org.chancery.ledger.GroupCipher;
 /** A voter together with the background services that run alongside its Raft server. */
 final class RunningVoter implements AutoCloseable {
 
-    private final Voter voter;
-    private final PersonKeyMachine persons;
-    private final LedgerMember main;
-    private final Sides sides;
+    private final RaftVoter voter;
+    private final SubjectKeyStateMachine subjectKeyMachine;
+    private final LedgerReplica main;
+    private final SideLedgerRegistry sideLedgers;
     private final GroupCipher cipher;
-    private final Optional<LeaderChoice> leading;
-    private final Optional<Succession> succession;
-    private final Optional<Reshaping> reshaping;
-    private final Optional<PeerHeads> others;
-    /** The {@link #terms} when the subject keys last caught up. */
-    private volatile long personsCaughtUp = -1;
+    private final Optional<LeaderPlacement> leaderPlacement;
+    private final Optional<FastFailoverDetector> failoverDetector;
+    private final Optional<MembershipReconciler> reconciler;
+    private final Optional<PeerHeadPoller> peerHeads;
+    /** The {@link #termSum} when the subject keys last caught up. */
+    private volatile long caughtUpTermSum = -1;
 
     /**
      * @param nodes the cluster's nodes; empty if all voters run in this process
-     * @param questions RPC to remote voters
+     * @param rpc RPC to remote voters
      */
     RunningVoter(
-            Voter voter,
-            PersonKeyMachine persons,
+            RaftVoter voter,
+            SubjectKeyStateMachine subjectKeyMachine,
             CheckpointSigner signer,
-            Sides sides,
+            SideLedgerRegistry sideLedgers,
             GroupCipher cipher,
-            Optional<NodeList> nodes,
-            Questions questions,
-            VoterFolder folder) {
-        this.leading = nodes.map(list -> new LeaderChoice(voter, sides, list, questions, folder));
-        this.succession = nodes.map(list -> new Succession(voter, questions));
-        this.reshaping = nodes.map(list -> new Reshaping(voter, sides, list, questions));
-        this.others = nodes.map(list -> new PeerHeads(voter, voter.membership().ledgerGroup()));
+            Optional<ClusterNodeRegistry> nodes,
+            PeerRpc rpc,
+            VoterDirectory directory) {
+        this.leaderPlacement = nodes.map(list -> new LeaderPlacement(voter, sideLedgers, list, rpc, directory));
+        this.failoverDetector = nodes.map(list -> new FastFailoverDetector(voter, rpc));
+        this.reconciler = nodes.map(list -> new MembershipReconciler(voter, sideLedgers, list, rpc));
+        this.peerHeads = nodes.map(list -> new PeerHeadPoller(voter, voter.membership().ledgerGroup()));
         this.voter = voter;
-        this.persons = persons;
-        this.main = new LedgerMember(voter, voter.membership().ledgerGroup(), voter.store(), signer);
-        this.sides = sides;
-        sides.started(voter, main, nodes.isPresent());
+        this.subjectKeyMachine = subjectKeyMachine;
+        this.main = new LedgerReplica(voter, voter.membership().ledgerGroup(), voter.store(), signer);
+        this.sideLedgers = sideLedgers;
+        sideLedgers.onVoterStarted(voter, main, nodes.isPresent());
         this.cipher = cipher;
     }
 
-    Voter voter() {
+    RaftVoter voter() {
         return voter;
     }
 
     /** Returns whether all its Raft groups are running; a voter that cannot write its store closes itself. */
-    boolean alive() {
+    boolean isAlive() {
         return voter.groups().values().stream()
                 .allMatch(group -> group.getInfo().isAlive());
     }
 
     /** Returns the remote voters' tree heads; empty if there are no remote voters. */
-    Optional<PeerHeads> others() {
-        return others;
+    Optional<PeerHeadPoller> peerHeads() {
+        return peerHeads;
     }
 
     /** Returns its replica of the main ledger. */
-    LedgerMember main() {
+    LedgerReplica main() {
         return main;
     }
 
     /** Returns its side ledger replicas. */
-    Sides sides() {
-        return sides;
+    SideLedgerRegistry sideLedgers() {
+        return sideLedgers;
     }
 
     GroupCipher cipher() {
@@ -80,50 +80,50 @@ final class RunningVoter implements AutoCloseable {
      *
      * @throws LedgerException.NoQuorum if the group cannot confirm its commit index
      */
-    PersonKeyTable personsCaughtUp(Duration timeout) {
-        long term = others.isPresent() ? terms() : 0;
-        if (personsCaughtUp != term) {
-            catchUpPersons(timeout);
-            personsCaughtUp = term;
+    SubjectKeyTable subjectKeys(Duration timeout) {
+        long term = peerHeads.isPresent() ? termSum() : 0;
+        if (caughtUpTermSum != term) {
+            catchUpSubjectKeys(timeout);
+            caughtUpTermSum = term;
         }
-        return persons.table();
+        return subjectKeyMachine.table();
     }
 
     /** Increases whenever another node may have started executing cases. */
-    private long terms() {
+    private long termSum() {
         return voter.ledger().getInfo().getCurrentTerm()
-                + sides.shards().stream()
+                + sideLedgers.shards().stream()
                         .mapToLong(shard -> shard.division().getInfo().getCurrentTerm())
                         .sum();
     }
 
     /** Returns the Raft index of the last subject key change applied on this member. */
-    long personsApplied() {
-        return persons.table().applied().getIndex();
+    long subjectKeysAppliedIndex() {
+        return subjectKeyMachine.table().applied().getIndex();
     }
 
-    /** Like {@link #personsCaughtUp}, but a follower always catches up first. */
-    PersonKeyTable personsNow(Duration timeout) {
-        if (others.isPresent() && !voter.persons().getInfo().isLeader()) {
-            catchUpPersons(timeout);
+    /** Like {@link #caughtUpTermSum}, but a follower always catches up first. */
+    SubjectKeyTable latestSubjectKeys(Duration timeout) {
+        if (peerHeads.isPresent() && !voter.subjectKeyGroup().getInfo().isLeader()) {
+            catchUpSubjectKeys(timeout);
         }
-        return persons.table();
+        return subjectKeyMachine.table();
     }
 
-    private void catchUpPersons(Duration timeout) {
-        voter.catchUp(voter.membership().personsGroup(), ByteString.EMPTY, timeout);
+    private void catchUpSubjectKeys(Duration timeout) {
+        voter.catchUp(voter.membership().subjectKeyGroup(), ByteString.EMPTY, timeout);
     }
 
     /** Stops signing, then the member, then closes its stores. */
     @Override
     public void close() {
-        leading.ifPresent(LeaderChoice::close);
-        succession.ifPresent(Succession::close);
-        reshaping.ifPresent(Reshaping::close);
-        others.ifPresent(PeerHeads::close);
+        leaderPlacement.ifPresent(LeaderPlacement::close);
+        failoverDetector.ifPresent(FastFailoverDetector::close);
+        reconciler.ifPresent(MembershipReconciler::close);
+        peerHeads.ifPresent(PeerHeadPoller::close);
         main.signer().close();
-        try (sides) {
-            sides.stop();
+        try (sideLedgers) {
+            sideLedgers.stop();
             voter.close();
         }
     }

@@ -2,37 +2,37 @@ package org.chancery.ledger.raft;
 
 import java.util.Optional;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.Members;
-import org.chancery.ledger.SideLedgers;
-import org.chancery.ledger.Witnesses;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.WitnessService;
 
 /** One voter's view of a shard ledger. It serves an engine like the main ledger, but has its own leader. */
 final class ShardLedger extends VoterLedger {
 
     private final VoterSlot slot;
-    private final LocalGroup group;
+    private final LocalVoterGroup group;
     private final String name;
 
-    ShardLedger(VoterSlot slot, String name, LocalGroup group) {
-        super(slot, slot.delivery(name), group, SideLedgers.none());
+    ShardLedger(VoterSlot slot, String name, LocalVoterGroup group) {
+        super(slot, slot.dispatcher(name), group, SideLedgerService.none());
         this.slot = slot;
         this.group = group;
         this.name = name;
     }
 
     @Override
-    LedgerMember member() {
-        return slot.required(name);
+    LedgerReplica replica() {
+        return slot.requireReplica(name);
     }
 
     @Override
-    public Optional<Members> members() {
-        return group.isAlone() ? Optional.empty() : Optional.of(slot.questions().ofShard(name));
+    public Optional<ClusterMessaging> messaging() {
+        return group.isStandalone() ? Optional.empty() : Optional.of(slot.rpc().forShard(name));
     }
 
     @Override
-    public Witnesses witnesses() {
-        return group.witnesses().ofShard(name);
+    public WitnessService witnesses() {
+        return group.witnesses().forShard(name);
     }
 
     @Override

@@ -19,9 +19,9 @@ import org.apache.ratis.util.ProtoUtils;
  * Rejects snapshot notifications for a Raft group until this voter has started that group. The leader sends them again.
  *
  * <p>A group that is added to a running server is reachable before its log is open. Ratis 3.3.0 rejects appends during
- * that time, but not snapshot notifications: it marks an installation as in progress, fails on the missing log and never
- * clears the mark. Until it is restarted, the voter then answers every notification with {@code IN_PROGRESS} and rejects
- * every entry. Remove this class when Ratis checks that the start is complete, as it does for appends.
+ * that time, but not snapshot notifications: it marks an installation as in progress, fails on the missing log and
+ * never clears the mark. Until it is restarted, the voter then answers every notification with {@code IN_PROGRESS} and
+ * rejects every entry. Remove this class when Ratis checks that the start is complete, as it does for appends.
  */
 final class SnapshotNotificationGuard implements ServerInterceptor {
 

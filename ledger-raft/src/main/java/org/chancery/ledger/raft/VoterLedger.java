@@ -5,22 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Committed;
+import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.DiskSpace;
-import org.chancery.ledger.Entry;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.GroupCipher;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.Members;
+import org.chancery.ledger.ClusterMessaging;
 import org.chancery.ledger.Receipt;
-import org.chancery.ledger.SideLedgers;
-import org.chancery.ledger.Witnesses;
+import org.chancery.ledger.SideLedgerService;
+import org.chancery.ledger.WitnessService;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.log.Receipts;
+import org.chancery.ledger.log.ReceiptFactory;
 
 /**
  * One local voter's view of a ledger. The instance survives voter restarts; while the voter is stopped, access to the
@@ -29,67 +29,67 @@ import org.chancery.ledger.log.Receipts;
 class VoterLedger implements Ledger {
 
     private static final int MAX_LEAVES = 1_000;
-    private static final long RECEIPT_MILLIS = 5_000;
-    private static final int COSIGNING_MILLIS = 500;
+    private static final long RECEIPT_TIMEOUT_MILLIS = 5_000;
+    private static final int COSIGNING_TIMEOUT_MILLIS = 500;
 
     private final VoterSlot slot;
-    private final LeafDelivery delivery;
-    private final Appending appending;
-    private final LocalGroup group;
-    private final ShownCheckpoint shown = new ShownCheckpoint();
-    private final SideLedgers sides;
+    private final LeafDispatcher dispatcher;
+    private final LedgerAppender appender;
+    private final LocalVoterGroup group;
+    private final PublishedCheckpointSelector checkpointSelector = new PublishedCheckpointSelector();
+    private final SideLedgerService sideLedgers;
 
     /** Creates the view of the main ledger. */
-    VoterLedger(VoterSlot slot, LocalGroup group) {
-        this(slot, slot.delivery(), group, new VoterSides(slot, group));
+    VoterLedger(VoterSlot slot, LocalVoterGroup group) {
+        this(slot, slot.dispatcher(), group, new DefaultSideLedgerService(slot, group));
     }
 
-    VoterLedger(VoterSlot slot, LeafDelivery delivery, LocalGroup group, SideLedgers sides) {
+    VoterLedger(VoterSlot slot, LeafDispatcher dispatcher, LocalVoterGroup group, SideLedgerService sideLedgers) {
         this.slot = slot;
-        this.delivery = delivery;
-        this.appending = group.appending(delivery);
+        this.dispatcher = dispatcher;
+        this.appender = group.newAppender(dispatcher);
         this.group = group;
-        this.sides = sides;
+        this.sideLedgers = sideLedgers;
     }
 
     /** Returns this voter's replica, or throws a {@link org.chancery.ledger.LedgerException} if it is unavailable. */
-    LedgerMember member() {
-        return slot.required().main();
+    LedgerReplica replica() {
+        return slot.requireRunning().main();
     }
 
     @Override
-    public Committed append(Entry entry, long term) {
-        return appending.append(member(), entry, term);
+    public AppendResult append(LedgerEntry entry, long term) {
+        return appender.append(replica(), entry, term);
     }
 
     @Override
-    public List<Committed> append(List<Entry> entries, long term) {
-        return appending.append(member(), entries, term);
+    public List<AppendResult> append(List<LedgerEntry> entries, long term) {
+        return appender.append(replica(), entries, term);
     }
 
     @Override
     public Optional<Long> writableTerm() {
         return slot.running()
-                .filter(running -> group.isAlone() || slot.questions().isReadByAll())
-                .flatMap(running -> ownTerm());
+                .filter(running -> group.isStandalone() || slot.rpc().isFormatSupportedByAll())
+                .flatMap(running -> localWritableTerm());
     }
 
     /** Treats a stopping voter as not writable rather than as an error. */
-    private Optional<Long> ownTerm() {
+    private Optional<Long> localWritableTerm() {
         try {
-            return appending.writableTerm(member());
+            return appender.writableTerm(replica());
         } catch (LedgerException.Unavailable stopped) {
             return Optional.empty();
         }
     }
 
     @Override
-    public Optional<Committed> find(UUID recordId) {
+    public Optional<AppendResult> find(UUID recordId) {
         return store().find(recordId);
     }
 
     @Override
-    public Head head() {
+    public TreeHead head() {
         return store().head();
     }
 
@@ -125,61 +125,61 @@ class VoterLedger implements Ledger {
 
     @Override
     public Checkpoint checkpoint() {
-        return member().signer().newest();
+        return replica().signer().latest();
     }
 
     @Override
-    public Checkpoint published() {
+    public Checkpoint publishedCheckpoint() {
         Checkpoint newest = checkpoint();
-        return shown.of(
-                newest, witnesses().cosigned(0, Duration.ZERO), store().head().size());
+        return checkpointSelector.select(
+                newest, witnesses().awaitCosigned(0, Duration.ZERO), store().head().size());
     }
 
     @Override
-    public Optional<Members> members() {
-        return group.isAlone() ? Optional.empty() : Optional.of(slot.questions());
+    public Optional<ClusterMessaging> messaging() {
+        return group.isStandalone() ? Optional.empty() : Optional.of(slot.rpc());
     }
 
     @Override
-    public Witnesses witnesses() {
+    public WitnessService witnesses() {
         return group.witnesses().main();
     }
 
     @Override
-    public SideLedgers sides() {
-        return sides;
+    public SideLedgerService sideLedgers() {
+        return sideLedgers;
     }
 
     @Override
     public Receipt receipt(long index) {
-        LedgerMember member = member();
+        LedgerReplica replica = replica();
         Checkpoint covering =
-                cosigned(index + 1).orElseGet(() -> member.signer().covering(index + 1, RECEIPT_MILLIS));
-        return Receipts.of(member.store(), index, covering);
+                awaitCosigned(index + 1).orElseGet(() -> replica.signer().awaitCovering(index + 1, RECEIPT_TIMEOUT_MILLIS));
+        return ReceiptFactory.of(replica.store(), index, covering);
     }
 
     /** Waits for cosignatures only if at least one witness is responding. */
-    private Optional<Checkpoint> cosigned(long size) {
-        boolean anybody = witnesses().status().stream()
-                .anyMatch(witness -> witness.trouble().isEmpty());
+    private Optional<Checkpoint> awaitCosigned(long size) {
+        boolean anyHealthy = witnesses().status().stream()
+                .anyMatch(witness -> witness.failure().isEmpty());
         return witnesses()
-                .cosigned(size, anybody ? Duration.ofMillis(COSIGNING_MILLIS) : Duration.ZERO)
-                .filter(this::isReached);
+                .awaitCosigned(size, anyHealthy ? Duration.ofMillis(COSIGNING_TIMEOUT_MILLIS) : Duration.ZERO)
+                .filter(this::isApplied);
     }
 
     /** Witnesses may have cosigned what another voter has and this one has not applied yet. */
-    private boolean isReached(Checkpoint checkpoint) {
+    private boolean isApplied(Checkpoint checkpoint) {
         return checkpoint.head().size() <= store().head().size();
     }
 
     @Override
     public GroupCipher cipher() {
-        return slot.required().cipher();
+        return slot.requireRunning().cipher();
     }
 
     @Override
-    public long follow(Follower follower) {
-        return delivery.follow(follower, () -> store().head().size());
+    public long subscribe(CommitListener listener) {
+        return dispatcher.subscribe(listener, () -> store().head().size());
     }
 
     @Override
@@ -198,6 +198,6 @@ class VoterLedger implements Ledger {
     }
 
     private LogStore store() {
-        return member().store();
+        return replica().store();
     }
 }

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.verify.Rfc6962;
+import org.chancery.ledger.verify.MerkleHasher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,23 +14,23 @@ import org.slf4j.LoggerFactory;
 final class VoterSlot {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoterSlot.class);
-    private static final Head EMPTY = new Head(0, new Hash(Rfc6962.empty()));
+    private static final TreeHead EMPTY = new TreeHead(0, new Hash(MerkleHasher.empty()));
 
     private final String id;
     private final String kind;
-    private final VoterFolder folder;
-    private final LeafDelivery delivery = new LeafDelivery();
-    private final Map<String, LeafDelivery> sides = new ConcurrentHashMap<>();
-    private final Questions questions = new Questions(this);
+    private final VoterDirectory directory;
+    private final LeafDispatcher dispatcher = new LeafDispatcher();
+    private final Map<String, LeafDispatcher> sideDispatchers = new ConcurrentHashMap<>();
+    private final PeerRpc rpc = new PeerRpc(this);
     private volatile Optional<RunningVoter> running = Optional.empty();
-    private volatile Optional<LedgerException> refusal = Optional.empty();
-    private final Map<Optional<String>, Head> lastHeads = new ConcurrentHashMap<>();
+    private volatile Optional<LedgerException> failure = Optional.empty();
+    private final Map<Optional<String>, TreeHead> lastHeads = new ConcurrentHashMap<>();
 
     /** @param kind 'engine', 'standby' or 'log-only' */
-    VoterSlot(String id, String kind, VoterFolder folder) {
+    VoterSlot(String id, String kind, VoterDirectory directory) {
         this.id = id;
         this.kind = kind;
-        this.folder = folder;
+        this.directory = directory;
     }
 
     String id() {
@@ -41,21 +41,21 @@ final class VoterSlot {
         return kind;
     }
 
-    VoterFolder folder() {
-        return folder;
+    VoterDirectory directory() {
+        return directory;
     }
 
-    LeafDelivery delivery() {
-        return delivery;
+    LeafDispatcher dispatcher() {
+        return dispatcher;
     }
 
     /** Returns the dispatcher of a side ledger. */
-    LeafDelivery delivery(String side) {
-        return sides.computeIfAbsent(side, first -> new LeafDelivery());
+    LeafDispatcher dispatcher(String side) {
+        return sideDispatchers.computeIfAbsent(side, first -> new LeafDispatcher());
     }
 
-    Questions questions() {
-        return questions;
+    PeerRpc rpc() {
+        return rpc;
     }
 
     Optional<RunningVoter> running() {
@@ -63,21 +63,21 @@ final class VoterSlot {
     }
 
     /** Returns the error that keeps the voter from running; empty if it was stopped deliberately. */
-    Optional<LedgerException> refusal() {
-        return refusal;
+    Optional<LedgerException> failure() {
+        return failure;
     }
 
     /** @throws LedgerException with the reason, if the voter is not running */
-    RunningVoter required() {
+    RunningVoter requireRunning() {
         return running.orElseThrow(
-                () -> refusal.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped", null)));
+                () -> failure.orElseGet(() -> new LedgerException.Unavailable("Voter " + id + " is stopped", null)));
     }
 
     /** @throws LedgerException if the voter currently has no replica of this side ledger */
-    LedgerMember required(String side) {
-        return required()
-                .sides()
-                .member(side)
+    LedgerReplica requireReplica(String side) {
+        return requireRunning()
+                .sideLedgers()
+                .replica(side)
                 .orElseThrow(() -> new LedgerException.Unavailable(
                         id + " does not have the ledger " + side + " yet; try again in a moment", null));
     }
@@ -87,10 +87,10 @@ final class VoterSlot {
      *
      * @param side empty for the main ledger
      */
-    Head head(Optional<String> side) {
+    TreeHead head(Optional<String> side) {
         try {
-            running.flatMap(voter -> side.isEmpty() ? Optional.of(voter.main()) : side.flatMap(voter.sides()::member))
-                    .ifPresent(member -> lastHeads.put(side, member.store().head()));
+            running.flatMap(voter -> side.isEmpty() ? Optional.of(voter.main()) : side.flatMap(voter.sideLedgers()::replica))
+                    .ifPresent(replica -> lastHeads.put(side, replica.store().head()));
         } catch (LedgerException storeFailed) {
             LOG.debug("{} cannot read its tree head", id, storeFailed);
         }
@@ -99,25 +99,25 @@ final class VoterSlot {
 
     /** @throws LedgerException for the first damaged store of any ledger */
     void verifyStores() {
-        RunningVoter voter = required();
-        voter.main().store().verifyWhole();
-        voter.sides().members().values().forEach(side -> side.store().verifyWhole());
+        RunningVoter voter = requireRunning();
+        voter.main().store().verifyAll();
+        voter.sideLedgers().replicas().values().forEach(side -> side.store().verifyAll());
     }
 
-    void started(RunningVoter voter) {
-        refusal = Optional.empty();
+    void markStarted(RunningVoter voter) {
+        failure = Optional.empty();
         running = Optional.of(voter);
     }
 
-    void refused(LedgerException reason) {
-        refusal = Optional.of(reason);
+    void markFailed(LedgerException reason) {
+        failure = Optional.of(reason);
     }
 
     void stop() {
         Optional<RunningVoter> stopping = running;
         stopping.ifPresent(voter -> {
             head(Optional.empty());
-            sides.keySet().forEach(side -> head(Optional.of(side)));
+            sideDispatchers.keySet().forEach(side -> head(Optional.of(side)));
             running = Optional.empty();
             voter.close();
         });

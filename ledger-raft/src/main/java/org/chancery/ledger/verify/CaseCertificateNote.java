@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.ledger.FindingMark;
+import org.chancery.ledger.FindingFingerprint;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
-import org.chancery.ledger.Sealing;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.CertificationStatus;
 
 /**
  * One witness's certificate for an ended case: a C2SP signed-note under its conformance key, whose type determines the
@@ -43,14 +43,14 @@ import org.chancery.ledger.Sealing;
  * @param facts all JSON fields except the tree's size and root
  */
 public record CaseCertificateNote(
-        Head head,
+        TreeHead head,
         Instant at,
         String origin,
         String caseName,
         String model,
         long last,
-        Sealing.Verdict verdict,
-        List<Place> findings,
+        CertificationStatus.Verdict verdict,
+        List<Finding> findings,
         Map<String, Object> facts,
         SignedNote note) {
 
@@ -58,12 +58,12 @@ public record CaseCertificateNote(
     public static final String DEVIATIONS = "deviations";
 
     private static final String RECORDED = "recorded";
-    private static final String NOT_JUDGED = "notJudged";
+    private static final String UNCHECKED = "notJudged";
 
     /** The first line of every certificate and certificate file. */
     private static final String FIRST_LINE = "chancery case certificate v1";
 
-    private static final String BETWEEN = "\n\n" + FIRST_LINE + "\n";
+    private static final String SEPARATOR = "\n\n" + FIRST_LINE + "\n";
 
     /** Larger than any file of certificates. */
     private static final int MAX_BYTES = 16 * 1024 * 1024;
@@ -76,7 +76,7 @@ public record CaseCertificateNote(
      * @param details the finding's string-valued {@code details}
      * @param reason the signed English text
      */
-    public record Place(
+    public record Finding(
             String kind,
             long leaf,
             long step,
@@ -84,17 +84,17 @@ public record CaseCertificateNote(
             String code,
             Map<String, String> details,
             String reason) {
-        public Place {
+        public Finding {
             details = Map.copyOf(details);
         }
 
         /** Returns the key by which a recorded deviation refers to this finding. */
-        private List<String> place() {
+        private List<String> location() {
             return List.of(String.valueOf(leaf), element, code);
         }
 
-        private String mark() {
-            return FindingMark.of(step, details);
+        private String fingerprint() {
+            return FindingFingerprint.of(step, details);
         }
     }
 
@@ -104,37 +104,37 @@ public record CaseCertificateNote(
     }
 
     /** Returns whether a file starts with the certificate header. */
-    static boolean begins(byte[] file) {
+    static boolean hasHeader(byte[] file) {
         byte[] head = (FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8);
         return file.length >= head.length && Arrays.equals(file, 0, head.length, head, 0, head.length);
     }
 
     /** Renders a certificate file. */
-    public static String file(List<CaseCertificateNote> notes) {
+    public static String renderFile(List<CaseCertificateNote> notes) {
         return String.join("\n", notes.stream().map(one -> one.note().render()).toList());
     }
 
     /** Parses a certificate file in canonical form, without verifying signatures. */
     public static List<CaseCertificateNote> parseFile(byte[] file) throws MalformedTextException {
         if (file.length > MAX_BYTES) {
-            throw new MalformedTextException(1, Flaw.TOO_LONG);
+            throw new MalformedTextException(1, FormatError.TOO_LONG);
         }
         String text = new String(file, StandardCharsets.UTF_8);
         List<CaseCertificateNote> notes = new ArrayList<>();
         int line = 0;
         for (int at = 0; at < text.length(); ) {
-            int next = text.indexOf(BETWEEN, at);
+            int next = text.indexOf(SEPARATOR, at);
             String one = next < 0 ? text.substring(at) : text.substring(at, next + 1);
             try {
                 notes.add(parse(one));
             } catch (MalformedTextException e) {
-                throw e.after(line);
+                throw e.withLineOffset(line);
             }
             line += (int) one.chars().filter(c -> c == '\n').count() + 1;
             at = next < 0 ? text.length() : next + 2;
         }
-        if (notes.isEmpty() || !Arrays.equals(file(notes).getBytes(StandardCharsets.UTF_8), file)) {
-            throw new MalformedTextException(1, Flaw.NOT_A_CERTIFICATE);
+        if (notes.isEmpty() || !Arrays.equals(renderFile(notes).getBytes(StandardCharsets.UTF_8), file)) {
+            throw new MalformedTextException(1, FormatError.NOT_A_CERTIFICATE);
         }
         return notes;
     }
@@ -146,27 +146,27 @@ public record CaseCertificateNote(
         if (lines.size() != 3
                 || !lines.getFirst().equals(FIRST_LINE)
                 || !lines.get(1).startsWith("time ")) {
-            throw new MalformedTextException(1, Flaw.NOT_A_CERTIFICATE);
+            throw new MalformedTextException(1, FormatError.NOT_A_CERTIFICATE);
         }
-        Instant at = Canonical.instant(lines.get(1).substring("time ".length()))
-                .orElseThrow(() -> new MalformedTextException(2, Flaw.BAD_TIME));
+        Instant at = CanonicalParser.instant(lines.get(1).substring("time ".length()))
+                .orElseThrow(() -> new MalformedTextException(2, FormatError.BAD_TIME));
         try {
-            Map<String, Object> json = JsonText.object(lines.get(2))
-                    .filter(CaseCertificateNote::isText)
+            Map<String, Object> json = StrictJson.parseObject(lines.get(2))
+                    .filter(CaseCertificateNote::isEncodable)
                     .orElseThrow();
             return of(at, json, note);
         } catch (RuntimeException e) { // any missing or mistyped field
-            throw new MalformedTextException(3, Flaw.NOT_A_CERTIFICATE);
+            throw new MalformedTextException(3, FormatError.NOT_A_CERTIFICATE);
         }
     }
 
     /** Returns whether all strings are encodable in UTF-8. Verifiers would hash a lone surrogate differently. */
-    private static boolean isText(Object value) {
+    private static boolean isEncodable(Object value) {
         return switch (value) {
             case String text -> StandardCharsets.UTF_8.newEncoder().canEncode(text);
             case Map<?, ?> members ->
-                members.entrySet().stream().allMatch(one -> isText(one.getKey()) && isText(one.getValue()));
-            case List<?> elements -> elements.stream().allMatch(CaseCertificateNote::isText);
+                members.entrySet().stream().allMatch(one -> isEncodable(one.getKey()) && isEncodable(one.getValue()));
+            case List<?> elements -> elements.stream().allMatch(CaseCertificateNote::isEncodable);
             default -> true;
         };
     }
@@ -175,30 +175,30 @@ public record CaseCertificateNote(
         if (!"case-certificate".equals(json.get("type")) || number(json, "v") != 1) {
             throw new IllegalArgumentException("unsupported format");
         }
-        Hash root = Canonical.hash(text(json, "root")).orElseThrow();
-        List<Place> findings = new ArrayList<>();
-        for (String kind : List.of(DEVIATIONS, RECORDED, NOT_JUDGED)) {
+        Hash root = CanonicalParser.hash(text(json, "root")).orElseThrow();
+        List<Finding> findings = new ArrayList<>();
+        for (String kind : List.of(DEVIATIONS, RECORDED, UNCHECKED)) {
             for (Object one : (List<?>) json.getOrDefault(kind, List.of())) {
-                findings.add(place(kind, (Map<?, ?>) one));
+                findings.add(parseFinding(kind, (Map<?, ?>) one));
             }
         }
         return new CaseCertificateNote(
-                new Head(number(json, "size"), root),
+                new TreeHead(number(json, "size"), root),
                 at,
                 text(json, "origin"),
                 text(json, "case"),
                 json.containsKey("process") ? text(json, "process") + " " + number(json, "version") : "",
                 number(json, "last"),
-                Sealing.Verdict.valueOf(
+                CertificationStatus.Verdict.valueOf(
                         text(json, "verdict").toUpperCase(Locale.ROOT).replace('-', '_')),
                 List.copyOf(findings),
                 facts(json),
                 note);
     }
 
-    private static Place place(String kind, Map<?, ?> told) {
+    private static Finding parseFinding(String kind, Map<?, ?> item) {
         Map<String, Object> one = new LinkedHashMap<>();
-        told.forEach((name, value) -> one.put((String) name, value));
+        item.forEach((name, value) -> one.put((String) name, value));
         Map<String, String> details = new LinkedHashMap<>();
         if (one.get("details") instanceof Map<?, ?> named) {
             named.forEach((name, value) -> {
@@ -207,10 +207,10 @@ public record CaseCertificateNote(
                 }
             });
         }
-        return new Place(
+        return new Finding(
                 kind,
                 number(one, "leaf"),
-                whole(one) ? -1 : number(one, "step"),
+                isEntryLevel(one) ? -1 : number(one, "step"),
                 text(one, "element"),
                 text(one, "code"),
                 details,
@@ -218,8 +218,8 @@ public record CaseCertificateNote(
     }
 
     /** Returns whether a finding concerns a whole entry rather than one transition. */
-    private static boolean whole(Map<String, Object> finding) {
-        return new JsonText.Number("-1").equals(finding.get("step"));
+    private static boolean isEntryLevel(Map<String, Object> finding) {
+        return new StrictJson.Number("-1").equals(finding.get("step"));
     }
 
     private static String text(Map<String, Object> json, String name) {
@@ -227,7 +227,7 @@ public record CaseCertificateNote(
     }
 
     private static long number(Map<String, Object> json, String name) {
-        OptionalLong number = Canonical.number(((JsonText.Number) json.get(name)).written());
+        OptionalLong number = CanonicalParser.number(((StrictJson.Number) json.get(name)).literal());
         return number.orElseThrow();
     }
 
@@ -237,14 +237,14 @@ public record CaseCertificateNote(
     }
 
     /** Returns whether this key is the sole signer. */
-    public boolean signedBy(VerifierKey key) {
+    public boolean isSignedBy(VerifierKey key) {
         return note.signatures().size() == 1
-                && key.verifies(note, note.signatures().getFirst());
+                && key.verify(note, note.signatures().getFirst());
     }
 
     /** Returns whether the statement has the same facts, possibly for another tree head. */
-    public boolean says(String json) {
-        return JsonText.object(json)
+    public boolean hasSameFacts(String json) {
+        return StrictJson.parseObject(json)
                 .map(CaseCertificateNote::facts)
                 .filter(facts::equals)
                 .isPresent();
@@ -252,27 +252,27 @@ public record CaseCertificateNote(
 
     /** Returns the index of the case's first entry, if stated. */
     public OptionalLong first() {
-        return facts.get("first") instanceof JsonText.Number first
-                ? Canonical.number(first.written())
+        return facts.get("first") instanceof StrictJson.Number first
+                ? CanonicalParser.number(first.literal())
                 : OptionalLong.empty();
     }
 
     /** Returns the case's start and model, for comparison with another certificate. */
-    public Object about() {
-        Map<String, Object> about = new TreeMap<>(facts);
-        about.keySet().retainAll(List.of("case", "first", "process", "version", "model"));
-        return about;
+    public Object caseIdentity() {
+        Map<String, Object> identity = new TreeMap<>(facts);
+        identity.keySet().retainAll(List.of("case", "first", "process", "version", "model"));
+        return identity;
     }
 
     /**
      * Returns whether the verdict allows certification although the findings do not. {@code followed} requires no
      * findings; {@code recorded} requires every deviation to be recorded and nothing to be unchecked.
      */
-    public boolean contradictsItself() {
-        List<Place> deviations = of(DEVIATIONS);
+    public boolean isInconsistent() {
+        List<Finding> deviations = findingsOfKind(DEVIATIONS);
         return switch (verdict) {
             case FOLLOWED -> !findings.isEmpty();
-            case RECORDED -> deviations.isEmpty() || !of(NOT_JUDGED).isEmpty() || !areRecorded(deviations);
+            case RECORDED -> deviations.isEmpty() || !findingsOfKind(UNCHECKED).isEmpty() || !areRecorded(deviations);
             case DEVIATED, NOT_JUDGED -> false;
         };
     }
@@ -281,32 +281,32 @@ public record CaseCertificateNote(
      * Returns whether every deviation is recorded, matching by location and, where present, by fingerprint. Uses an
      * index, since both lists can be very long.
      */
-    private boolean areRecorded(List<Place> deviations) {
-        Map<List<String>, Set<String>> marks = new HashMap<>();
-        for (Place told : of(RECORDED)) {
-            if (told.details().containsKey("of") && told.details().containsKey("what")) {
-                marks.computeIfAbsent(
+    private boolean areRecorded(List<Finding> deviations) {
+        Map<List<String>, Set<String>> fingerprints = new HashMap<>();
+        for (Finding item : findingsOfKind(RECORDED)) {
+            if (item.details().containsKey("of") && item.details().containsKey("what")) {
+                fingerprints.computeIfAbsent(
                                 List.of(
-                                        told.details().get("of"),
-                                        told.element(),
-                                        told.details().get("what")),
-                                place -> new HashSet<>())
-                        .add(told.details().getOrDefault("mark", ""));
+                                        item.details().get("of"),
+                                        item.element(),
+                                        item.details().get("what")),
+                                location -> new HashSet<>())
+                        .add(item.details().getOrDefault("mark", ""));
             }
         }
         return deviations.stream().allMatch(one -> {
-            Set<String> recorded = marks.getOrDefault(one.place(), Set.of());
-            return recorded.contains("") || !recorded.isEmpty() && recorded.contains(one.mark());
+            Set<String> recorded = fingerprints.getOrDefault(one.location(), Set.of());
+            return recorded.contains("") || !recorded.isEmpty() && recorded.contains(one.fingerprint());
         });
     }
 
-    private List<Place> of(String kind) {
+    private List<Finding> findingsOfKind(String kind) {
         return findings.stream().filter(one -> one.kind().equals(kind)).toList();
     }
 
     /** Returns whether the entry's public part concerns this case, as a whole or in any transition. */
     public boolean isAbout(byte[] entry) {
-        return record(entry)
+        return parseRecord(entry)
                 .filter(record -> caseName.equals(record.get("case"))
                         || record.get("transitions") instanceof List<?> all
                                 && all.stream()
@@ -317,13 +317,13 @@ public record CaseCertificateNote(
 
     /** Returns whether the entry's public part concerns this case as a whole, and thus no other. */
     public boolean isOnlyAbout(byte[] entry) {
-        return record(entry)
+        return parseRecord(entry)
                 .filter(record -> caseName.equals(record.get("case")))
                 .isPresent();
     }
 
-    private static Optional<Map<String, Object>> record(byte[] entry) {
-        return JsonText.object(new String(entry, StandardCharsets.UTF_8));
+    private static Optional<Map<String, Object>> parseRecord(byte[] entry) {
+        return StrictJson.parseObject(new String(entry, StandardCharsets.UTF_8));
     }
 
     private static Map<String, Object> facts(Map<String, Object> json) {

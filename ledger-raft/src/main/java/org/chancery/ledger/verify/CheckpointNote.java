@@ -3,7 +3,7 @@ package org.chancery.ledger.verify;
 import java.time.Instant;
 import java.util.Optional;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 
 /**
  * A checkpoint as our logs write it: C2SP tlog-checkpoint with one extension line for the time.
@@ -13,12 +13,12 @@ import org.chancery.ledger.Head;
  * @param signedAt from the extension line {@code time <ISO 8601 UTC>}
  * @param note text and signatures
  */
-public record CheckpointNote(String origin, Head head, Instant signedAt, SignedNote note) {
+public record CheckpointNote(String origin, TreeHead head, Instant signedAt, SignedNote note) {
 
     private static final String TIME = "time ";
 
     /** The text that a log signs. */
-    public static String text(String origin, Head head, Instant signedAt) {
+    public static String text(String origin, TreeHead head, Instant signedAt) {
         return origin + "\n" + head.size() + "\n" + head.root().base64() + "\n" + TIME + signedAt + "\n";
     }
 
@@ -27,22 +27,22 @@ public record CheckpointNote(String origin, Head head, Instant signedAt, SignedN
         SignedNote note = SignedNote.parse(text);
         CheckpointText checkpoint = CheckpointText.of(note);
         if (checkpoint.extensions().size() != 1) {
-            throw new MalformedTextException(CheckpointText.FIRST_EXTENSION, Flaw.BAD_CHECKPOINT);
+            throw new MalformedTextException(CheckpointText.FIRST_EXTENSION, FormatError.BAD_CHECKPOINT);
         }
         Instant signedAt = Optional.of(checkpoint.extensions().getFirst())
                 .filter(line -> line.startsWith(TIME))
-                .flatMap(line -> Canonical.instant(line.substring(TIME.length())))
-                .orElseThrow(() -> new MalformedTextException(CheckpointText.FIRST_EXTENSION, Flaw.BAD_TIME));
+                .flatMap(line -> CanonicalParser.instant(line.substring(TIME.length())))
+                .orElseThrow(() -> new MalformedTextException(CheckpointText.FIRST_EXTENSION, FormatError.BAD_TIME));
         return new CheckpointNote(checkpoint.origin(), checkpoint.head(), signedAt, note);
     }
 
     /** Returns whether the key signed it. C2SP requires the key's name to be the origin. */
-    public boolean signedBy(VerifierKey key) {
-        return origin.equals(key.name()) && note.signatures().stream().anyMatch(line -> key.verifies(note, line));
+    public boolean isSignedBy(VerifierKey key) {
+        return origin.equals(key.name()) && note.signatures().stream().anyMatch(line -> key.verify(note, line));
     }
 
     /** Converts it to the ledger API's type. */
-    public Checkpoint checkpoint() {
+    public Checkpoint toCheckpoint() {
         return new Checkpoint(origin, head, signedAt, note.render());
     }
 }

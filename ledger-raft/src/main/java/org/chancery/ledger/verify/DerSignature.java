@@ -15,7 +15,7 @@ public record DerSignature(BigInteger r, BigInteger s) {
     private static final int SEQUENCE = 0x30;
     private static final int INTEGER = 0x02;
     /** Largest single-byte DER length, which suffices for a 256-bit curve. */
-    private static final int SHORT = 0x7f;
+    private static final int MAX_SHORT_LENGTH = 0x7f;
 
     /** Parses a signature, without range-checking r and s. */
     public static Optional<DerSignature> parse(byte[] der) {
@@ -24,7 +24,7 @@ public record DerSignature(BigInteger r, BigInteger s) {
             if (in.get() != SEQUENCE || in.get() != in.remaining()) {
                 return Optional.empty();
             }
-            DerSignature read = new DerSignature(integer(in), integer(in));
+            DerSignature read = new DerSignature(readInteger(in), readInteger(in));
             return Arrays.equals(read.der(), der) ? Optional.of(read) : Optional.empty();
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return Optional.empty();
@@ -36,7 +36,7 @@ public record DerSignature(BigInteger r, BigInteger s) {
         byte[] first = r.toByteArray();
         byte[] second = s.toByteArray();
         int length = 4 + first.length + second.length;
-        if (length > SHORT) {
+        if (length > MAX_SHORT_LENGTH) {
             throw new IllegalArgumentException("too long for a curve of 256 bits");
         }
         return ByteBuffer.allocate(2 + length)
@@ -62,7 +62,7 @@ public record DerSignature(BigInteger r, BigInteger s) {
         return r.signum() > 0 && s.signum() > 0 && r.compareTo(n) < 0 && s.compareTo(n) < 0;
     }
 
-    private static BigInteger integer(ByteBuffer in) {
+    private static BigInteger readInteger(ByteBuffer in) {
         if (in.get() != INTEGER) {
             throw new IllegalArgumentException("not an INTEGER");
         }

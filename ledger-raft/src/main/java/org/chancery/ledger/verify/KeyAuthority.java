@@ -9,9 +9,9 @@ public sealed interface KeyAuthority {
     List<String> officers();
 
     /** Enough of the officers that the verifier trusts authorised the entry. */
-    record Ordered(List<String> officers) implements KeyAuthority {
+    record Authorized(List<String> officers) implements KeyAuthority {
 
-        public Ordered {
+        public Authorized {
             officers = List.copyOf(officers);
         }
     }
@@ -33,9 +33,9 @@ public sealed interface KeyAuthority {
      * @param needed number of distinct officers required
      * @param officers those who did sign
      */
-    record NotOrdered(int needed, List<String> officers) implements KeyAuthority {
+    record Unauthorized(int needed, List<String> officers) implements KeyAuthority {
 
-        public NotOrdered {
+        public Unauthorized {
             officers = List.copyOf(officers);
         }
     }

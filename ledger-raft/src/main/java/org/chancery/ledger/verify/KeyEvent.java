@@ -36,22 +36,22 @@ public sealed interface KeyEvent {
     default String json() {
         return switch (this) {
             case Added(VerifierKey key, VerifierKey after) ->
-                "{\"after\":" + quoted(after) + ",\"key\":" + quoted(key) + ",\"type\":\"key-added\"}";
-            case Retired(VerifierKey key) -> "{\"key\":" + quoted(key) + ",\"type\":\"key-retired\"}";
+                "{\"after\":" + quote(after) + ",\"key\":" + quote(key) + ",\"type\":\"key-added\"}";
+            case Retired(VerifierKey key) -> "{\"key\":" + quote(key) + ",\"type\":\"key-retired\"}";
             case Compromised(VerifierKey key, Instant since) ->
-                "{\"key\":" + quoted(key) + ",\"since\":\"" + since + "\",\"type\":\"key-compromised\"}";
+                "{\"key\":" + quote(key) + ",\"since\":\"" + since + "\",\"type\":\"key-compromised\"}";
         };
     }
 
-    private static String quoted(VerifierKey key) {
-        return JsonText.quoted(key.text());
+    private static String quote(VerifierKey key) {
+        return StrictJson.quote(key.text());
     }
 
     /**
      * Returns the text that officers sign to authorise the events: {@code chancery key order v1}, the log's name and
      * the events as in the record, each on its own line.
      */
-    static String order(String origin, List<KeyEvent> events) {
+    static String signingText(String origin, List<KeyEvent> events) {
         return "chancery key order v1\n" + origin + "\n" + json(events) + "\n";
     }
 
@@ -61,38 +61,38 @@ public sealed interface KeyEvent {
     }
 
     /** Returns the record's events for the named log; none if the record is of another kind. */
-    static List<KeyEvent> in(String record, String origin) {
-        Map<String, Object> members = JsonText.object(record).orElse(Map.of());
+    static List<KeyEvent> findAll(String record, String origin) {
+        Map<String, Object> members = StrictJson.parseObject(record).orElse(Map.of());
         List<KeyEvent> events = new ArrayList<>();
         if (KIND.equals(members.get("kind")) && members.get("transitions") instanceof List<?> transitions) {
             for (Object transition : transitions) {
-                if (transition instanceof Map<?, ?> told) {
-                    of(told, origin).ifPresent(events::add);
+                if (transition instanceof Map<?, ?> fields) {
+                    parse(fields, origin).ifPresent(events::add);
                 }
             }
         }
         return events;
     }
 
-    private static Optional<KeyEvent> of(Map<?, ?> told, String origin) {
-        Optional<VerifierKey> named = key(told.get("key"), origin);
-        if (named.isEmpty() || !(told.get("type") instanceof String type)) {
+    private static Optional<KeyEvent> parse(Map<?, ?> fields, String origin) {
+        Optional<VerifierKey> named = parseKey(fields.get("key"), origin);
+        if (named.isEmpty() || !(fields.get("type") instanceof String type)) {
             return Optional.empty();
         }
         VerifierKey key = named.get();
         return switch (type) {
-            case "key-added" -> key(told.get("after"), origin).map(after -> new Added(key, after));
+            case "key-added" -> parseKey(fields.get("after"), origin).map(after -> new Added(key, after));
             case "key-retired" -> Optional.of(new Retired(key));
             case "key-compromised" ->
-                Optional.ofNullable(told.get("since"))
+                Optional.ofNullable(fields.get("since"))
                         .map(Object::toString)
-                        .flatMap(Canonical::instant)
+                        .flatMap(CanonicalParser::instant)
                         .map(since -> new Compromised(key, since));
             default -> Optional.empty();
         };
     }
 
-    private static Optional<VerifierKey> key(Object text, String origin) {
+    private static Optional<VerifierKey> parseKey(Object text, String origin) {
         try {
             return Optional.of(VerifierKey.parse(String.valueOf(text)))
                     .filter(key -> key.name().equals(origin));

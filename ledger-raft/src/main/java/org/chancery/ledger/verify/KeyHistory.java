@@ -33,13 +33,13 @@ public record KeyHistory(List<String> receipts) {
         List<String> lines = List.of(file.split("\n", -1));
         int last = lines.size() - 1; // nothing follows the last line's end
         if (!lines.getFirst().equals(FIRST_LINE) || !lines.getLast().isEmpty() || last > MAX_RECEIPTS) {
-            throw new MalformedTextException(1, Flaw.NOT_A_KEY_HISTORY);
+            throw new MalformedTextException(1, FormatError.NOT_A_KEY_HISTORY);
         }
         List<String> receipts = new ArrayList<>();
         for (int i = 1; i < last; i++) {
             int line = i + 1;
-            byte[] receipt = Canonical.base64(lines.get(i))
-                    .orElseThrow(() -> new MalformedTextException(line, Flaw.NOT_A_KEY_HISTORY));
+            byte[] receipt = CanonicalParser.base64(lines.get(i))
+                    .orElseThrow(() -> new MalformedTextException(line, FormatError.NOT_A_KEY_HISTORY));
             receipts.add(new String(receipt, StandardCharsets.UTF_8));
         }
         return new KeyHistory(receipts);
@@ -60,8 +60,8 @@ public record KeyHistory(List<String> receipts) {
         for (String receipt : receipts) {
             try {
                 ReceiptText read = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
-                events.addAll(KeyEvent.in(read.record(), origin));
-            } catch (MalformedTextException none) {
+                events.addAll(KeyEvent.findAll(read.record(), origin));
+            } catch (MalformedTextException malformed) {
                 continue; // skip malformed receipts
             }
         }
@@ -69,89 +69,89 @@ public record KeyHistory(List<String> receipts) {
     }
 
     /** Returns the union with another history. */
-    public KeyHistory and(KeyHistory more) {
+    public KeyHistory merge(KeyHistory other) {
         Set<String> all = new LinkedHashSet<>(receipts);
-        all.addAll(more.receipts);
+        all.addAll(other.receipts);
         return new KeyHistory(List.copyOf(all));
     }
 
     /** The current trust and the key events from the valid receipts. */
-    private record Known(Trust trust, Set<KeyAct> acts) {}
+    private record TrustState(VerifierTrust trust, Set<RecordedKeyEvent> recordedEvents) {}
 
     /**
      * Derives the effective trust from this history. A revocation is accepted from any validly signed receipt, and a
      * compromise also from any receipt authorised by two trusted officers. A new key is accepted only from a receipt
      * that also meets the witness policy. Events not authorised by the trusted officers are ignored, and
-     * {@link KeyLimits#end} rejects the key they name. A revocation can invalidate earlier conclusions, so the
-     * evaluation restarts after each.
+     * {@link KeyRevocations#checkRevoked} rejects the key they name. A revocation can invalidate earlier conclusions,
+     * so the evaluation restarts after each.
      */
-    Trust applied(Trust given) {
-        Known known = known(new Known(given, Set.of()));
+    VerifierTrust applyTo(VerifierTrust given) {
+        TrustState state = fixpoint(new TrustState(given, Set.of()));
         while (true) {
-            Trust again = given.with(given.logs(), known.trust().limits());
-            Known next = known(new Known(again, known.acts()));
-            if (next.trust().limits().equals(known.trust().limits())) {
+            VerifierTrust reset = given.with(given.logs(), state.trust().revocations());
+            TrustState next = fixpoint(new TrustState(reset, state.recordedEvents()));
+            if (next.trust().revocations().equals(state.trust().revocations())) {
                 return next.trust()
-                        .with(next.trust().logs(), next.trust().limits().telling(next.acts()));
+                        .with(next.trust().logs(), next.trust().revocations().withEvents(next.recordedEvents()));
             }
-            known = next;
+            state = next;
         }
     }
 
-    private static boolean isEnd(KeyAct act) {
-        return act.isOrdered() && !(act.event() instanceof KeyEvent.Added);
+    private static boolean isRevocation(RecordedKeyEvent recorded) {
+        return recorded.isAuthorized() && !(recorded.event() instanceof KeyEvent.Added);
     }
 
-    private Known known(Known given) {
-        Known known = step(given);
+    private TrustState fixpoint(TrustState given) {
+        TrustState state = step(given);
         while (true) {
-            Known next = step(known);
-            if (next.equals(known)) {
-                return known;
+            TrustState next = step(state);
+            if (next.equals(state)) {
+                return state;
             }
-            known = next;
+            state = next;
         }
     }
 
-    private Known step(Known before) {
-        Trust trust = before.trust();
+    private TrustState step(TrustState before) {
+        VerifierTrust trust = before.trust();
         Set<VerifierKey> keys = new LinkedHashSet<>(trust.logs());
-        Set<KeyAct> acts = new LinkedHashSet<>();
-        before.acts().stream()
-                .filter(KeyHistory::isEnd)
-                .forEach(acts::add); // the limits persist, so keep the events behind them
-        KeyLimits limits = trust.limits();
+        Set<RecordedKeyEvent> recordedEvents = new LinkedHashSet<>();
+        before.recordedEvents().stream()
+                .filter(KeyHistory::isRevocation)
+                .forEach(recordedEvents::add); // the limits persist, so keep the events behind them
+        KeyRevocations limits = trust.revocations();
         for (String receipt : receipts) {
             byte[] file = receipt.getBytes(StandardCharsets.UTF_8);
-            if (!(new ReceiptVerifier(trust.withoutWitnesses()).verify(file) instanceof Verdict.Valid signed)
-                    || !trust.names(signed.origin())) { // side ledgers cannot change keys
-                for (KeyAct theft : orderedThefts(file, trust.officers())) {
-                    acts.add(theft);
-                    limits = limits.with(theft.event(), theft.index());
+            if (!(new ReceiptVerifier(trust.withoutWitnesses()).verify(file) instanceof ReceiptVerdict.Valid signed)
+                    || !trust.hasKeyFor(signed.origin())) { // side ledgers cannot change keys
+                for (RecordedKeyEvent compromise : authorizedCompromises(file, trust.officers())) {
+                    recordedEvents.add(compromise);
+                    limits = limits.with(compromise.event(), compromise.index());
                 }
                 continue;
             }
-            boolean whole = new ReceiptVerifier(trust).verify(file) instanceof Verdict.Valid;
-            KeyRecord record = KeyRecord.of(signed.record(), signed.origin());
-            KeyAuthority authority = record.orderedBy(trust.officers(), signed.index());
+            boolean meetsPolicy = new ReceiptVerifier(trust).verify(file) instanceof ReceiptVerdict.Valid;
+            KeyChangeRecord record = KeyChangeRecord.of(signed.record(), signed.origin());
+            KeyAuthority authority = record.checkAuthority(trust.officers(), signed.index());
             for (KeyEvent event : record.events()) {
-                KeyAct act = new KeyAct(event, signed.index(), authority);
-                acts.add(act);
-                if (act.isOrdered()) {
+                RecordedKeyEvent recorded = new RecordedKeyEvent(event, signed.index(), authority);
+                recordedEvents.add(recorded);
+                if (recorded.isAuthorized()) {
                     limits = limits.with(event, signed.index());
                 }
-                if (act.isOrdered() && event instanceof KeyEvent.Retired) {
-                    limits = limits.retiring(event.key(), signed.record());
+                if (recorded.isAuthorized() && event instanceof KeyEvent.Retired) {
+                    limits = limits.withRetirementTime(event.key(), signed.record());
                 }
-                if (act.isOrdered() && whole) {
+                if (recorded.isAuthorized() && meetsPolicy) {
                     keys.add(event.key()); // including a retired key, whose earlier signatures remain valid
                 }
-                if (act.isOrdered() && whole && event instanceof KeyEvent.Added added) {
+                if (recorded.isAuthorized() && meetsPolicy && event instanceof KeyEvent.Added added) {
                     keys.add(added.after());
                 }
             }
         }
-        return new Known(trust.with(List.copyOf(keys), limits), acts);
+        return new TrustState(trust.with(List.copyOf(keys), limits), recordedEvents);
     }
 
     /**
@@ -160,21 +160,21 @@ public record KeyHistory(List<String> receipts) {
      * a retirement, a compromise does not depend on its position in the log. That position is unproven and a former
      * officer could backdate it, so only active officers count.
      */
-    private static List<KeyAct> orderedThefts(byte[] file, Optional<Officers> officers) {
+    private static List<RecordedKeyEvent> authorizedCompromises(byte[] file, Optional<KeyOfficers> officers) {
         if (officers.isEmpty()) {
             return List.of();
         }
         try {
-            ReceiptText receipt = ReceiptVerifier.read(file);
-            KeyRecord record =
-                    KeyRecord.of(receipt.record(), receipt.checkpoint().origin());
-            KeyAuthority authority = record.orderedBy(officers.map(Officers::present), receipt.index());
+            ReceiptText receipt = ReceiptVerifier.parseCanonical(file);
+            KeyChangeRecord record =
+                    KeyChangeRecord.of(receipt.record(), receipt.checkpoint().origin());
+            KeyAuthority authority = record.checkAuthority(officers.map(KeyOfficers::active), receipt.index());
             return record.events().stream()
                     .filter(event -> event instanceof KeyEvent.Compromised)
-                    .map(event -> new KeyAct(event, receipt.index(), authority))
-                    .filter(KeyAct::isOrdered)
+                    .map(event -> new RecordedKeyEvent(event, receipt.index(), authority))
+                    .filter(RecordedKeyEvent::isAuthorized)
                     .toList();
-        } catch (MalformedTextException none) {
+        } catch (MalformedTextException malformed) {
             return List.of(); // skip malformed receipts
         }
     }

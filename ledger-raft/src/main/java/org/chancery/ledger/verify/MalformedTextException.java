@@ -4,13 +4,13 @@ package org.chancery.ledger.verify;
 public final class MalformedTextException extends Exception {
 
     private final int line;
-    private final Flaw flaw;
+    private final FormatError error;
 
     /** @param line one-based line number */
-    public MalformedTextException(int line, Flaw flaw) {
-        super("line " + line + ": " + flaw);
+    public MalformedTextException(int line, FormatError error) {
+        super("line " + line + ": " + error);
         this.line = line;
-        this.flaw = flaw;
+        this.error = error;
     }
 
     /** The one-based line number. */
@@ -18,12 +18,12 @@ public final class MalformedTextException extends Exception {
         return line;
     }
 
-    public Flaw flaw() {
-        return flaw;
+    public FormatError error() {
+        return error;
     }
 
     /** Returns a copy with the line number shifted by this many preceding lines. */
-    MalformedTextException after(int lines) {
-        return new MalformedTextException(line + lines, flaw);
+    MalformedTextException withLineOffset(int lines) {
+        return new MalformedTextException(line + lines, error);
     }
 }

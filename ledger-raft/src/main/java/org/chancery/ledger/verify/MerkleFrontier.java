@@ -3,7 +3,7 @@ package org.chancery.ledger.verify;
 import java.util.ArrayList;
 import java.util.List;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 
 /**
  * Computes a tree's root incrementally without storing its leaves: RFC 9162 §2.1.2, "Verifying a Tree Head Given
@@ -11,34 +11,34 @@ import org.chancery.ledger.Head;
  */
 public final class MerkleFrontier {
 
-    private final List<byte[]> whole = new ArrayList<>();
+    private final List<byte[]> subtreeRoots = new ArrayList<>();
     private long size;
 
     /** Adds the next entry. */
     public void add(byte[] entry) {
-        byte[] node = Rfc6962.leaf(entry);
+        byte[] node = MerkleHasher.leaf(entry);
         for (long rest = size; (rest & 1) == 1; rest >>= 1) {
-            node = Rfc6962.node(whole.removeLast(), node);
+            node = MerkleHasher.node(subtreeRoots.removeLast(), node);
         }
-        whole.add(node);
+        subtreeRoots.add(node);
         size++;
     }
 
     /** Returns the size and root of the entries added so far. */
-    public Head head() {
-        if (whole.isEmpty()) {
-            return new Head(0, new Hash(Rfc6962.empty()));
+    public TreeHead head() {
+        if (subtreeRoots.isEmpty()) {
+            return new TreeHead(0, new Hash(MerkleHasher.empty()));
         }
-        byte[] root = whole.getLast();
-        for (int i = whole.size() - 2; i >= 0; i--) {
-            root = Rfc6962.node(whole.get(i), root);
+        byte[] root = subtreeRoots.getLast();
+        for (int i = subtreeRoots.size() - 2; i >= 0; i--) {
+            root = MerkleHasher.node(subtreeRoots.get(i), root);
         }
-        return new Head(size, new Hash(root));
+        return new TreeHead(size, new Hash(root));
     }
 
     /** Returns the roots of the complete subtrees, largest first. With the size, they are the entire state. */
     public List<Hash> nodes() {
-        return whole.stream().map(Hash::new).toList();
+        return subtreeRoots.stream().map(Hash::new).toList();
     }
 
     /**
@@ -53,7 +53,7 @@ public final class MerkleFrontier {
         }
         MerkleFrontier frontier = new MerkleFrontier();
         frontier.size = size;
-        nodes.forEach(node -> frontier.whole.add(node.bytes()));
+        nodes.forEach(node -> frontier.subtreeRoots.add(node.bytes()));
         return frontier;
     }
 }

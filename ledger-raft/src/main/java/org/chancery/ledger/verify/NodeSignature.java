@@ -21,51 +21,51 @@ import java.util.regex.Pattern;
  */
 public record NodeSignature(String node, VerifierKey key) {
 
-    private static final String MEMBER = "signature";
+    private static final String FIELD = "signature";
 
     /** The field in RFC 8785 form. It always ends in a comma, since {@code term} follows in every record. */
-    private static final Pattern WRITTEN = Pattern.compile(
+    private static final Pattern FIELD_PATTERN = Pattern.compile(
             "\"signature\":\\{\"algorithm\":\"([a-z0-9-]+)\",\"key\":\"([^\"\\\\]+)\",\"value\":\"([A-Za-z0-9+/=]+)\"},");
 
     /** Returns the record's signature if it is present and valid. */
-    static Optional<NodeSignature> in(String record) {
-        return JsonText.object(record)
-                .filter(members -> members.containsKey(MEMBER))
-                .flatMap(members -> held(record, members));
+    static Optional<NodeSignature> findValid(String record) {
+        return StrictJson.parseObject(record)
+                .filter(fields -> fields.containsKey(FIELD))
+                .flatMap(fields -> verify(record, fields));
     }
 
     /** Returns whether the record has an invalid signature. */
     static boolean isForged(String record) {
-        return JsonText.object(record)
-                        .filter(members -> members.containsKey(MEMBER))
+        return StrictJson.parseObject(record)
+                        .filter(fields -> fields.containsKey(FIELD))
                         .isPresent()
-                && in(record).isEmpty();
+                && findValid(record).isEmpty();
     }
 
-    private static Optional<NodeSignature> held(String record, Map<String, Object> members) {
-        Matcher written = WRITTEN.matcher(record);
-        if (!written.find() || !isTopmost(written, members)) {
+    private static Optional<NodeSignature> verify(String record, Map<String, Object> fields) {
+        Matcher match = FIELD_PATTERN.matcher(record);
+        if (!match.find() || !isTopLevel(match, fields)) {
             return Optional.empty();
         }
-        String signed = record.substring(0, written.start()) + record.substring(written.end());
+        String signed = record.substring(0, match.start()) + record.substring(match.end());
         try {
-            VerifierKey key = VerifierKey.parse(written.group(2));
-            boolean fits = key.name().equals(members.get("node"))
-                    && key.algorithm().label().equals(written.group(1));
-            return Canonical.base64(written.group(3))
-                    .filter(value -> fits
-                            && !WRITTEN.matcher(signed).find() // otherwise two verifiers could strip different occurrences
-                            && key.algorithm().isOnlyForm(value)
+            VerifierKey key = VerifierKey.parse(match.group(2));
+            boolean matches = key.name().equals(fields.get("node"))
+                    && key.algorithm().label().equals(match.group(1));
+            return CanonicalParser.base64(match.group(3))
+                    .filter(value -> matches
+                            && !FIELD_PATTERN.matcher(signed).find() // otherwise two verifiers could strip different occurrences
+                            && key.algorithm().isCanonical(value)
                             && key.algorithm()
-                                    .verifies(key.publicKey(), signed.getBytes(StandardCharsets.UTF_8), value))
+                                    .verify(key.publicKey(), signed.getBytes(StandardCharsets.UTF_8), value))
                     .map(value -> new NodeSignature(key.name(), key));
         } catch (MalformedTextException e) {
             return Optional.empty();
         }
     }
 
-    private static boolean isTopmost(Matcher written, Map<String, Object> members) {
-        return Map.of("algorithm", written.group(1), "key", written.group(2), "value", written.group(3))
-                .equals(members.get(MEMBER));
+    private static boolean isTopLevel(Matcher match, Map<String, Object> fields) {
+        return Map.of("algorithm", match.group(1), "key", match.group(2), "value", match.group(3))
+                .equals(fields.get(FIELD));
     }
 }

@@ -44,18 +44,18 @@ record PrimeCurve(BigInteger p, BigInteger a, BigInteger b, BigInteger n, Point 
     }
 
     /** Decodes a 65-byte uncompressed point: 0x04, x, y (SEC 1 §2.3.4). Empty if it is not on this curve. */
-    Optional<Point> point(byte[] uncompressed) {
+    Optional<Point> decodePoint(byte[] uncompressed) {
         if (uncompressed.length != 1 + 2 * BYTES || uncompressed[0] != 4) {
             return Optional.empty();
         }
         BigInteger x = new BigInteger(1, Arrays.copyOfRange(uncompressed, 1, 1 + BYTES));
         BigInteger y = new BigInteger(1, Arrays.copyOfRange(uncompressed, 1 + BYTES, uncompressed.length));
-        boolean lies = x.compareTo(p) < 0
+        boolean onCurve = x.compareTo(p) < 0
                 && y.compareTo(p) < 0
                 && y.multiply(y)
                         .mod(p)
                         .equals(x.pow(3).add(a.multiply(x)).add(b).mod(p));
-        return lies ? Optional.of(new Point(x, y)) : Optional.empty();
+        return onCurve ? Optional.of(new Point(x, y)) : Optional.empty();
     }
 
     /** Encodes a field element as 32 big-endian bytes. */

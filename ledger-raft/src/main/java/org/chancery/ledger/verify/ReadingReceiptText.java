@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 
 /**
  * A parsed reading receipt; the package documentation describes the format.
@@ -15,7 +15,7 @@ import org.chancery.ledger.Head;
  * @param proof inclusion proof in the entry's event tree
  * @param entry the receipt of that entry
  */
-public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof, SideReceiptText entry) {
+public record ReadingReceiptText(SaltedReading line, long index, List<Hash> proof, SideReceiptText entry) {
 
     private static final String FIRST_LINE = "chancery reading receipt v1";
 
@@ -24,7 +24,7 @@ public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof,
     }
 
     /** Returns whether the file starts with the reading receipt header. */
-    static boolean begins(byte[] file) {
+    static boolean hasHeader(byte[] file) {
         byte[] first = (FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8);
         return file.length > first.length && Arrays.equals(file, 0, first.length, first, 0, first.length);
     }
@@ -32,20 +32,20 @@ public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof,
     /** Parses a receipt in canonical form, without verifying it. */
     static ReadingReceiptText parse(byte[] file) throws MalformedTextException {
         if (file.length > ReceiptText.MAX_BYTES) {
-            throw new MalformedTextException(1, Flaw.TOO_LONG);
+            throw new MalformedTextException(1, FormatError.TOO_LONG);
         }
-        ReceiptText.Lines lines = new ReceiptText.Lines(ReceiptText.decode(file));
+        ReceiptText.LineReader lines = new ReceiptText.LineReader(ReceiptText.decode(file));
         if (!lines.next().equals(FIRST_LINE)) {
-            throw lines.flaw(Flaw.NOT_A_RECEIPT);
+            throw lines.malformed(FormatError.NOT_A_RECEIPT);
         }
-        ReadingLine line = ReadingLine.parse(lines.next()).orElseThrow(() -> lines.flaw(Flaw.BAD_VALUE));
-        long index = ReceiptText.index(lines);
-        List<Hash> proof = ReceiptText.proof(lines);
+        SaltedReading line = SaltedReading.parse(lines.next()).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE));
+        long index = ReceiptText.parseIndex(lines);
+        List<Hash> proof = ReceiptText.parseProof(lines);
         try {
             return new ReadingReceiptText(
                     line, index, proof, SideReceiptText.parse(lines.rest().getBytes(StandardCharsets.UTF_8)));
         } catch (MalformedTextException e) {
-            throw e.after(lines.number);
+            throw e.withLineOffset(lines.number);
         }
     }
 
@@ -59,20 +59,20 @@ public record ReadingReceiptText(ReadingLine line, long index, List<Hash> proof,
     }
 
     /** Verifies the reading against its already verified entry. */
-    Verdict under(Verdict.Anchored valid) {
-        Hash leaf = new Hash(Rfc6962.leaf(line.render().getBytes(StandardCharsets.UTF_8)));
-        return JsonText.object(valid.record())
+    ReceiptVerdict verifyAgainst(ReceiptVerdict.Anchored valid) {
+        Hash leaf = new Hash(MerkleHasher.leaf(line.render().getBytes(StandardCharsets.UTF_8)));
+        return StrictJson.parseObject(valid.record())
                         .flatMap(ReadingReceiptText::tree)
-                        .filter(tree -> ProofVerifier.includes(index, leaf, proof, tree))
+                        .filter(tree -> MerkleProofVerifier.verifyInclusion(index, leaf, proof, tree))
                         .isPresent()
-                ? new Verdict.Measured(valid, line.reading())
-                : new Verdict.Altered(Verdict.Part.READING, valid.log());
+                ? new ReceiptVerdict.Measured(valid, line.reading())
+                : new ReceiptVerdict.Altered(ReceiptVerdict.Part.READING, valid.log());
     }
 
-    private static Optional<Head> tree(Map<String, Object> record) {
-        return record.get("events") instanceof JsonText.Number size && record.get("root") instanceof String root
-                ? Canonical.hash(root)
-                        .map(hash -> new Head(Canonical.number(size.written()).orElse(0), hash))
+    private static Optional<TreeHead> tree(Map<String, Object> record) {
+        return record.get("events") instanceof StrictJson.Number size && record.get("root") instanceof String root
+                ? CanonicalParser.hash(root)
+                        .map(hash -> new TreeHead(CanonicalParser.number(size.literal()).orElse(0), hash))
                 : Optional.empty();
     }
 }

@@ -38,39 +38,39 @@ public record ReceiptText(
     /** Parses a receipt, without verifying it. */
     public static ReceiptText parse(byte[] file) throws MalformedTextException {
         if (file.length > MAX_BYTES) {
-            throw new MalformedTextException(1, Flaw.TOO_LONG);
+            throw new MalformedTextException(1, FormatError.TOO_LONG);
         }
-        Lines lines = new Lines(decode(file));
+        LineReader lines = new LineReader(decode(file));
         if (!lines.next().equals(FIRST_LINE)) {
-            throw lines.flaw(Flaw.NOT_A_RECEIPT);
+            throw lines.malformed(FormatError.NOT_A_RECEIPT);
         }
         String record = lines.next();
         if (record.isEmpty()) {
-            throw lines.flaw(Flaw.NOT_A_RECEIPT);
+            throw lines.malformed(FormatError.NOT_A_RECEIPT);
         }
-        List<CommittedValue> values = values(lines);
+        List<CommittedValue> values = parseValues(lines);
         if (!lines.next().equals(PROOF_LINE)) {
-            throw lines.flaw(Flaw.NOT_A_PROOF);
+            throw lines.malformed(FormatError.NOT_A_PROOF);
         }
-        long index = index(lines);
-        List<Hash> proof = proof(lines);
+        long index = parseIndex(lines);
+        List<Hash> proof = parseProof(lines);
         try {
             CheckpointNote checkpoint = CheckpointNote.parse(lines.rest());
-            requireOneLineEach(checkpoint.note());
+            requireDistinctSigners(checkpoint.note());
             return new ReceiptText(record, values, index, proof, checkpoint);
         } catch (MalformedTextException e) {
-            throw e.after(lines.number);
+            throw e.withLineOffset(lines.number);
         }
     }
 
     /** Rejects two signatures by one key, since a line could otherwise be added undetected. */
-    private static void requireOneLineEach(SignedNote note) throws MalformedTextException {
+    private static void requireDistinctSigners(SignedNote note) throws MalformedTextException {
         long keys = note.signatures().stream()
                 .map(line -> line.name() + "+" + line.keyId())
                 .distinct()
                 .count();
         if (keys < note.signatures().size()) {
-            throw new MalformedTextException((int) note.render().lines().count(), Flaw.BAD_SIGNATURE_LINE);
+            throw new MalformedTextException((int) note.render().lines().count(), FormatError.BAD_SIGNATURE_LINE);
         }
     }
 
@@ -78,7 +78,7 @@ public record ReceiptText(
     public String render() {
         StringBuilder text = new StringBuilder();
         text.append(FIRST_LINE).append('\n').append(record).append('\n');
-        values.forEach(value -> text.append(ValueLine.render(value)).append('\n'));
+        values.forEach(value -> text.append(CommittedValueCodec.render(value)).append('\n'));
         text.append('\n');
         text.append(PROOF_LINE).append('\n').append(INDEX).append(index).append('\n');
         proof.forEach(hash -> text.append(hash.base64()).append('\n'));
@@ -92,46 +92,46 @@ public record ReceiptText(
                     .decode(ByteBuffer.wrap(file))
                     .toString();
         } catch (CharacterCodingException e) {
-            throw new MalformedTextException(1, Flaw.NOT_UTF8);
+            throw new MalformedTextException(1, FormatError.NOT_UTF8);
         }
     }
 
-    private static List<CommittedValue> values(Lines lines) throws MalformedTextException {
+    private static List<CommittedValue> parseValues(LineReader lines) throws MalformedTextException {
         List<CommittedValue> values = new ArrayList<>();
         for (String line = lines.next(); !line.isEmpty(); line = lines.next()) {
-            values.add(ValueLine.parse(line).orElseThrow(() -> lines.flaw(Flaw.BAD_VALUE)));
+            values.add(CommittedValueCodec.parse(line).orElseThrow(() -> lines.malformed(FormatError.BAD_VALUE)));
         }
         return values;
     }
 
-    static long index(Lines lines) throws MalformedTextException {
+    static long parseIndex(LineReader lines) throws MalformedTextException {
         String line = lines.next();
         OptionalLong index =
-                line.startsWith(INDEX) ? Canonical.number(line.substring(INDEX.length())) : OptionalLong.empty();
+                line.startsWith(INDEX) ? CanonicalParser.number(line.substring(INDEX.length())) : OptionalLong.empty();
         if (index.isEmpty()) {
-            throw lines.flaw(Flaw.BAD_INDEX);
+            throw lines.malformed(FormatError.BAD_INDEX);
         }
         return index.getAsLong();
     }
 
-    static List<Hash> proof(Lines lines) throws MalformedTextException {
+    static List<Hash> parseProof(LineReader lines) throws MalformedTextException {
         List<Hash> proof = new ArrayList<>();
         for (String line = lines.next(); !line.isEmpty(); line = lines.next()) {
             if (proof.size() == MAX_PROOF) {
-                throw lines.flaw(Flaw.BAD_HASH);
+                throw lines.malformed(FormatError.BAD_HASH);
             }
-            proof.add(Canonical.hash(line).orElseThrow(() -> lines.flaw(Flaw.BAD_HASH)));
+            proof.add(CanonicalParser.hash(line).orElseThrow(() -> lines.malformed(FormatError.BAD_HASH)));
         }
         return proof;
     }
 
     /** Reads a text line by line; every line must end in a newline. */
-    static final class Lines {
+    static final class LineReader {
         private final String text;
         private int position;
         int number;
 
-        Lines(String text) {
+        LineReader(String text) {
             this.text = text;
         }
 
@@ -139,7 +139,7 @@ public record ReceiptText(
             int end = text.indexOf('\n', position);
             number++;
             if (end < 0) {
-                throw flaw(Flaw.ENDS_EARLY);
+                throw malformed(FormatError.ENDS_EARLY);
             }
             String line = text.substring(position, end);
             position = end + 1;
@@ -150,8 +150,8 @@ public record ReceiptText(
             return text.substring(position);
         }
 
-        MalformedTextException flaw(Flaw flaw) {
-            return new MalformedTextException(number, flaw);
+        MalformedTextException malformed(FormatError error) {
+            return new MalformedTextException(number, error);
         }
     }
 }

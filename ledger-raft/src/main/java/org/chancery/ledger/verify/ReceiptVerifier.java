@@ -9,61 +9,61 @@ import org.chancery.ledger.Hash;
 /** Verifies receipts against the keys of trusted logs. Immutable and thread-safe. */
 public final class ReceiptVerifier {
 
-    private final Trust trust;
+    private final VerifierTrust trust;
 
     /** Trusts these logs, without requiring or checking cosignatures. */
     public ReceiptVerifier(List<VerifierKey> logs) {
-        this(Trust.in(logs));
+        this(VerifierTrust.of(logs));
     }
 
     /** Trusts these logs, and accepts only checkpoints that meet the witness policy. */
     public ReceiptVerifier(List<VerifierKey> logs, WitnessPolicy policy) {
-        this(Trust.in(logs, policy));
+        this(VerifierTrust.of(logs, policy));
     }
 
-    public ReceiptVerifier(Trust trust) {
+    public ReceiptVerifier(VerifierTrust trust) {
         this.trust = trust;
     }
 
     /** Returns a verifier that also applies the key history. */
-    ReceiptVerifier inTheLightOf(KeyHistory history) {
-        return history.receipts().isEmpty() ? this : new ReceiptVerifier(trust.inTheLightOf(history));
+    ReceiptVerifier withHistory(KeyHistory history) {
+        return history.receipts().isEmpty() ? this : new ReceiptVerifier(trust.withHistory(history));
     }
 
     /** Verifies a {@code .receipt} file or a case's proof page. */
-    public Verdict verify(byte[] file) {
-        if (PageText.looksLike(file)) {
-            return new PageVerifier(this).verify(file);
+    public ReceiptVerdict verify(byte[] file) {
+        if (ProofPageData.isPage(file)) {
+            return new ProofPageVerifier(this).verify(file);
         }
         try {
-            if (ReadingReceiptText.begins(file)) {
+            if (ReadingReceiptText.hasHeader(file)) {
                 ReadingReceiptText receipt = ReadingReceiptText.parse(file);
-                Verdict entry = side(receipt.entry());
-                return entry instanceof Verdict.Anchored valid ? receipt.under(valid) : entry;
+                ReceiptVerdict entry = verifySide(receipt.entry());
+                return entry instanceof ReceiptVerdict.Anchored valid ? receipt.verifyAgainst(valid) : entry;
             }
-            return SideReceiptText.begins(file) ? side(SideReceiptText.parse(file)) : verify(read(file));
+            return SideReceiptText.hasHeader(file) ? verifySide(SideReceiptText.parse(file)) : verify(parseCanonical(file));
         } catch (MalformedTextException e) {
-            return new Verdict.Malformed(e.line(), e.flaw());
+            return new ReceiptVerdict.Malformed(e.line(), e.error());
         }
     }
 
     /** Verifies the anchor in the main ledger, then the record in the side ledger. */
-    private Verdict side(SideReceiptText receipt) {
-        Verdict anchored = verify(receipt.anchored());
-        if (!(anchored instanceof Verdict.Valid valid)) {
+    private ReceiptVerdict verifySide(SideReceiptText receipt) {
+        ReceiptVerdict anchored = verify(receipt.anchorReceipt());
+        if (!(anchored instanceof ReceiptVerdict.Valid valid)) {
             return anchored;
         }
         // Only the main ledger's anchors are checked by every member: a shard's leader could write any.
-        return trust.names(valid.origin())
-                ? receipt.under(valid)
-                : new Verdict.Altered(Verdict.Part.ANCHOR, receipt.log());
+        return trust.hasKeyFor(valid.origin())
+                ? receipt.verifyAgainst(valid)
+                : new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, receipt.log());
     }
 
     /** Parses a receipt in canonical form, without verifying it. */
-    static ReceiptText read(byte[] file) throws MalformedTextException {
+    static ReceiptText parseCanonical(byte[] file) throws MalformedTextException {
         ReceiptText receipt = ReceiptText.parse(file);
         if (!Arrays.equals(receipt.render().getBytes(StandardCharsets.UTF_8), file)) {
-            throw new MalformedTextException(1, Flaw.NOT_A_RECEIPT);
+            throw new MalformedTextException(1, FormatError.NOT_A_RECEIPT);
         }
         return receipt;
     }
@@ -73,37 +73,37 @@ public final class ReceiptVerifier {
      *
      * @param others valid receipts; if one shows a later change of the case's status, this receipt or page is revoked
      */
-    public Verdict verify(byte[] file, List<Verdict.Valid> others) {
-        return LaterStatus.of(verify(file), others);
+    public ReceiptVerdict verify(byte[] file, List<ReceiptVerdict.Valid> others) {
+        return StatusRevocationChecker.check(verify(file), others);
     }
 
-    private Verdict verify(ReceiptText receipt) {
+    private ReceiptVerdict verify(ReceiptText receipt) {
         CheckpointNote checkpoint = receipt.checkpoint();
-        LogSignatures log = LogSignatures.of(checkpoint, trust);
-        if (log.objection().isPresent()) {
-            return log.objection().get();
+        LogSignatureCheck log = LogSignatureCheck.of(checkpoint, trust);
+        if (log.rejection().isPresent()) {
+            return log.rejection().get();
         }
-        WitnessPolicy.Standing standing = trust.policy().on(checkpoint.note());
-        if (!standing.forged().isEmpty()) {
-            return new Verdict.Altered(Verdict.Part.COSIGNATURE, String.join(", ", standing.forged()));
+        WitnessPolicy.Evaluation status = trust.policy().evaluate(checkpoint.note());
+        if (!status.forged().isEmpty()) {
+            return new ReceiptVerdict.Altered(ReceiptVerdict.Part.COSIGNATURE, String.join(", ", status.forged()));
         }
-        Hash leaf = new Hash(Rfc6962.leaf(receipt.record().getBytes(StandardCharsets.UTF_8)));
-        if (!ProofVerifier.includes(receipt.index(), leaf, receipt.proof(), checkpoint.head())) {
-            return new Verdict.Altered(Verdict.Part.RECORD_OR_PROOF);
+        Hash leaf = new Hash(MerkleHasher.leaf(receipt.record().getBytes(StandardCharsets.UTF_8)));
+        if (!MerkleProofVerifier.verifyInclusion(receipt.index(), leaf, receipt.proof(), checkpoint.head())) {
+            return new ReceiptVerdict.Altered(ReceiptVerdict.Part.RECORD_OR_PROOF);
         }
         if (NodeSignature.isForged(receipt.record())) {
-            return new Verdict.Altered(Verdict.Part.NODE);
+            return new ReceiptVerdict.Altered(ReceiptVerdict.Part.NODE);
         }
         // A receipt lists either all values or none.
-        Optional<Verdict.Altered> problem = receipt.values().isEmpty()
+        Optional<ReceiptVerdict.Altered> problem = receipt.values().isEmpty()
                 ? Optional.empty()
-                : CommitmentCheck.of(receipt.record()).problem(receipt.values());
+                : CommitmentVerifier.of(receipt.record()).findMismatch(receipt.values());
         if (problem.isPresent()) {
             return problem.get();
         }
-        return standing.met()
-                ? valid(receipt, new Verdict.Witnesses(standing.signed(), unchecked(checkpoint.note(), log)))
-                : new Verdict.NotWitnessed(standing.missing());
+        return status.met()
+                ? valid(receipt, new ReceiptVerdict.Cosignatures(status.signed(), unknownSigners(checkpoint.note(), log)))
+                : new ReceiptVerdict.NotWitnessed(status.missing());
     }
 
     /**
@@ -112,18 +112,18 @@ public final class ReceiptVerifier {
      */
     boolean isSigner(String receipt, String key) throws MalformedTextException {
         ReceiptText text = ReceiptText.parse(receipt.getBytes(StandardCharsets.UTF_8));
-        Optional<VerifierKey> counts = signers(text).stream().findFirst();
-        if (counts.stream().flatMap(trust::sourcesOf).map(VerifierKey::text).anyMatch(key::equals)) {
+        Optional<VerifierKey> primary = signers(text).stream().findFirst();
+        if (primary.stream().flatMap(trust::sourcesOf).map(VerifierKey::text).anyMatch(key::equals)) {
             return true;
         }
         try {
-            return counts.filter(known -> known.algorithm() != SignatureAlgorithm.ED25519)
+            return primary.filter(known -> known.algorithm() != SignatureAlgorithm.ED25519)
                             .isPresent()
-                    && Siblings.keys(
+                    && SiblingLogs.keys(
                                     List.of(VerifierKey.parse(key)),
                                     text.checkpoint().origin())
                             .stream()
-                            .anyMatch(text.checkpoint()::signedBy);
+                            .anyMatch(text.checkpoint()::isSignedBy);
         } catch (MalformedTextException e) {
             return false;
         }
@@ -131,21 +131,21 @@ public final class ReceiptVerifier {
 
     /** Returns the trusted log keys that signed the receipt, the primary one first; none if it is rejected. */
     List<VerifierKey> signers(ReceiptText receipt) {
-        return LogSignatures.of(receipt.checkpoint(), trust).signers();
+        return LogSignatureCheck.of(receipt.checkpoint(), trust).signers();
     }
 
-    private List<String> unchecked(SignedNote note, LogSignatures log) {
+    private List<String> unknownSigners(SignedNote note, LogSignatureCheck log) {
         return note.signatures().stream()
-                .filter(line -> log.signers().stream().noneMatch(key -> key.made(line))
+                .filter(line -> log.signers().stream().noneMatch(key -> key.matches(line))
                         && trust.policy().witnesses().stream()
-                                .noneMatch(witness -> witness.key().made(line)))
+                                .noneMatch(witness -> witness.key().matches(line)))
                 .map(SignedNote.Signature::name)
                 .toList();
     }
 
-    private static Verdict valid(ReceiptText receipt, Verdict.Witnesses witnesses) {
+    private static ReceiptVerdict valid(ReceiptText receipt, ReceiptVerdict.Cosignatures witnesses) {
         CheckpointNote checkpoint = receipt.checkpoint();
-        return new Verdict.Valid(
+        return new ReceiptVerdict.Valid(
                 checkpoint.signedAt(),
                 checkpoint.origin(),
                 receipt.index(),

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.Anchor;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Hash;
 
 /**
@@ -14,9 +14,9 @@ import org.chancery.ledger.Hash;
  * @param log the side ledger's name
  * @param index the entry's leaf index there
  * @param proof inclusion proof in the anchored tree
- * @param anchored receipt of the main ledger entry that holds the anchor
+ * @param anchorReceipt receipt of the main ledger entry that holds the anchor
  */
-public record SideReceiptText(String record, String log, long index, List<Hash> proof, ReceiptText anchored) {
+public record SideReceiptText(String record, String log, long index, List<Hash> proof, ReceiptText anchorReceipt) {
 
     private static final String FIRST_LINE = "chancery side receipt v1";
     private static final String LOG = "log ";
@@ -26,7 +26,7 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
     }
 
     /** Returns whether the file starts with the side receipt header. */
-    public static boolean begins(byte[] file) {
+    public static boolean hasHeader(byte[] file) {
         byte[] first = (FIRST_LINE + "\n").getBytes(StandardCharsets.UTF_8);
         return file.length > first.length && Arrays.equals(file, 0, first.length, first, 0, first.length);
     }
@@ -34,31 +34,31 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
     /** Parses a receipt in canonical form, without verifying it. */
     public static SideReceiptText parse(byte[] file) throws MalformedTextException {
         if (file.length > ReceiptText.MAX_BYTES) {
-            throw new MalformedTextException(1, Flaw.TOO_LONG);
+            throw new MalformedTextException(1, FormatError.TOO_LONG);
         }
-        ReceiptText.Lines lines = new ReceiptText.Lines(ReceiptText.decode(file));
+        ReceiptText.LineReader lines = new ReceiptText.LineReader(ReceiptText.decode(file));
         if (!lines.next().equals(FIRST_LINE)) {
-            throw lines.flaw(Flaw.NOT_A_RECEIPT);
+            throw lines.malformed(FormatError.NOT_A_RECEIPT);
         }
         String record = lines.next();
         if (record.isEmpty()) {
-            throw lines.flaw(Flaw.NOT_A_RECEIPT);
+            throw lines.malformed(FormatError.NOT_A_RECEIPT);
         }
         String log = lines.next();
         if (!log.startsWith(LOG)) {
-            throw lines.flaw(Flaw.NOT_A_PROOF);
+            throw lines.malformed(FormatError.NOT_A_PROOF);
         }
-        long index = ReceiptText.index(lines);
-        List<Hash> proof = ReceiptText.proof(lines);
+        long index = ReceiptText.parseIndex(lines);
+        List<Hash> proof = ReceiptText.parseProof(lines);
         SideReceiptText receipt;
         try {
-            ReceiptText anchored = ReceiptText.parse(lines.rest().getBytes(StandardCharsets.UTF_8));
-            receipt = new SideReceiptText(record, log.substring(LOG.length()), index, proof, anchored);
+            ReceiptText anchorReceipt = ReceiptText.parse(lines.rest().getBytes(StandardCharsets.UTF_8));
+            receipt = new SideReceiptText(record, log.substring(LOG.length()), index, proof, anchorReceipt);
         } catch (MalformedTextException e) {
-            throw e.after(lines.number);
+            throw e.withLineOffset(lines.number);
         }
         if (!Arrays.equals(receipt.render().getBytes(StandardCharsets.UTF_8), file)) {
-            throw new MalformedTextException(1, Flaw.NOT_A_RECEIPT);
+            throw new MalformedTextException(1, FormatError.NOT_A_RECEIPT);
         }
         return receipt;
     }
@@ -74,20 +74,20 @@ public record SideReceiptText(String record, String log, long index, List<Hash> 
                 .append(index)
                 .append('\n');
         proof.forEach(hash -> text.append(hash.base64()).append('\n'));
-        return text.append('\n').append(anchored.render()).toString();
+        return text.append('\n').append(anchorReceipt.render()).toString();
     }
 
     /** Verifies the record against the already verified main ledger entry. */
-    Verdict under(Verdict.Valid valid) {
-        Optional<Anchor> anchor = Anchor.in(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
-                .filter(one -> one.log().equals(log) && one.isBeside(valid.origin()))
+    ReceiptVerdict verifyAgainst(ReceiptVerdict.Valid valid) {
+        Optional<SideLedgerAnchor> anchor = SideLedgerAnchor.findAll(valid.record().getBytes(StandardCharsets.UTF_8)).stream()
+                .filter(one -> one.log().equals(log) && one.isSiblingOf(valid.origin()))
                 .findFirst();
         if (anchor.isEmpty()) {
-            return new Verdict.Altered(Verdict.Part.ANCHOR, log);
+            return new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, log);
         }
-        Hash leaf = new Hash(Rfc6962.leaf(record.getBytes(StandardCharsets.UTF_8)));
-        return ProofVerifier.includes(index, leaf, proof, anchor.get().head())
-                ? new Verdict.Anchored(valid, log, index, anchor.get().head().size(), record)
-                : new Verdict.Altered(Verdict.Part.SIDE_RECORD_OR_PROOF, log);
+        Hash leaf = new Hash(MerkleHasher.leaf(record.getBytes(StandardCharsets.UTF_8)));
+        return MerkleProofVerifier.verifyInclusion(index, leaf, proof, anchor.get().head())
+                ? new ReceiptVerdict.Anchored(valid, log, index, anchor.get().head().size(), record)
+                : new ReceiptVerdict.Altered(ReceiptVerdict.Part.SIDE_RECORD_OR_PROOF, log);
     }
 }

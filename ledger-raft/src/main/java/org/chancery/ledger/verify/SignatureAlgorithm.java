@@ -50,17 +50,17 @@ public enum SignatureAlgorithm {
 
     /**
      * Verifies a signature according to the algorithm's standard; for P-256 both values of s are accepted (see
-     * {@link #isOnlyForm}). Returns false for a malformed key or signature.
+     * {@link #isCanonical}). Returns false for a malformed key or signature.
      *
      * @param publicKey as in the table above
      * @param signature as in the table above
      */
-    public boolean verifies(byte[] publicKey, byte[] message, byte[] signature) {
+    public boolean verify(byte[] publicKey, byte[] message, byte[] signature) {
         return isKey(publicKey)
                 && switch (this) {
-                    case ED25519 -> Ed25519.verifies(publicKey, message, signature);
-                    case P256 -> EcdsaP256.verifies(publicKey, message, signature);
-                    case SM2 -> Sm2.verifies(publicKey, message, signature);
+                    case ED25519 -> Ed25519Verifier.verify(publicKey, message, signature);
+                    case P256 -> EcdsaP256Verifier.verify(publicKey, message, signature);
+                    case SM2 -> Sm2Verifier.verify(publicKey, message, signature);
                 };
     }
 
@@ -68,7 +68,7 @@ public enum SignatureAlgorithm {
      * Returns whether the signature is in its non-malleable form. For P-256 that means low s; our logs write only this
      * form, and notes with the other are rejected.
      */
-    public boolean isOnlyForm(byte[] signature) {
+    public boolean isCanonical(byte[] signature) {
         return this != P256
                 || DerSignature.parse(signature)
                         .filter(each -> each.s().compareTo(PrimeCurve.P256.n().shiftRight(1)) <= 0)
@@ -78,14 +78,14 @@ public enum SignatureAlgorithm {
     /** Returns whether the bytes are a public key of this algorithm; P-256 and SM2 points must be on the curve. */
     public boolean isKey(byte[] publicKey) {
         return switch (this) {
-            case ED25519 -> publicKey.length == Ed25519.KEY_LENGTH;
-            case P256 -> EcdsaP256.isKey(publicKey);
-            case SM2 -> PrimeCurve.SM2.point(publicKey).isPresent();
+            case ED25519 -> publicKey.length == Ed25519Verifier.KEY_LENGTH;
+            case P256 -> EcdsaP256Verifier.isKey(publicKey);
+            case SM2 -> PrimeCurve.SM2.decodePoint(publicKey).isPresent();
         };
     }
 
     /** Returns the identifier followed by the key: the base64 part of a key's text form. */
-    byte[] typed(byte[] publicKey) {
+    byte[] encodeKey(byte[] publicKey) {
         return ByteBuffer.allocate(identifier.length + publicKey.length)
                 .put(identifier)
                 .put(publicKey)
@@ -93,24 +93,24 @@ public enum SignatureAlgorithm {
     }
 
     /** The decoded base64 part of a key's text form. */
-    record Typed(SignatureAlgorithm algorithm, byte[] publicKey) {}
+    record DecodedKey(SignatureAlgorithm algorithm, byte[] publicKey) {}
 
-    static Optional<Typed> typedKey(byte[] typed) {
+    static Optional<DecodedKey> decodeKey(byte[] encoded) {
         return Stream.of(values())
-                .filter(each -> typed.length > each.identifier.length
-                        && Arrays.equals(each.identifier, Arrays.copyOf(typed, each.identifier.length)))
-                .map(each -> new Typed(each, Arrays.copyOfRange(typed, each.identifier.length, typed.length)))
+                .filter(each -> encoded.length > each.identifier.length
+                        && Arrays.equals(each.identifier, Arrays.copyOf(encoded, each.identifier.length)))
+                .map(each -> new DecodedKey(each, Arrays.copyOfRange(encoded, each.identifier.length, encoded.length)))
                 .filter(key -> key.algorithm.isKey(key.publicKey))
                 .findFirst();
     }
 
     int keyId(String name, byte[] publicKey) {
-        MessageDigest digest = Rfc6962.sha256();
+        MessageDigest digest = MerkleHasher.sha256();
         if (this == P256) {
             return ByteBuffer.wrap(digest.digest(publicKey)).getInt();
         }
         digest.update(name.getBytes(StandardCharsets.UTF_8));
         digest.update((byte) '\n');
-        return ByteBuffer.wrap(digest.digest(typed(publicKey))).getInt();
+        return ByteBuffer.wrap(digest.digest(encodeKey(publicKey))).getInt();
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record SignedNote(String text, List<Signature> signatures) {
 
-    private static final String MARK = "\u2014 ";
+    private static final String SIGNATURE_PREFIX = "\u2014 ";
     private static final int MAX_SIGNATURES = 64;
 
     /**
@@ -32,7 +32,7 @@ public record SignedNote(String text, List<Signature> signatures) {
                     .putInt(keyId)
                     .put(bytes)
                     .array();
-            return MARK + name + " " + Base64.getEncoder().encodeToString(all) + "\n";
+            return SIGNATURE_PREFIX + name + " " + Base64.getEncoder().encodeToString(all) + "\n";
         }
     }
 
@@ -45,33 +45,33 @@ public record SignedNote(String text, List<Signature> signatures) {
         requireNoControls(note);
         int split = note.lastIndexOf("\n\n");
         if (split < 0 || !note.endsWith("\n")) {
-            throw new MalformedTextException(lines(note), split < 0 ? Flaw.NO_EMPTY_LINE : Flaw.ENDS_EARLY);
+            throw new MalformedTextException(countLines(note), split < 0 ? FormatError.NO_EMPTY_LINE : FormatError.ENDS_EARLY);
         }
         String text = note.substring(0, split + 1);
-        int line = lines(text) + 1;
+        int line = countLines(text) + 1;
         List<Signature> signatures = new ArrayList<>();
         for (String signature : note.substring(split + 2).split("\n", -1)) {
             line++;
             if (!signature.isEmpty()) {
-                signatures.add(signature(signature, line));
+                signatures.add(parseSignature(signature, line));
             }
         }
         if (signatures.isEmpty() || signatures.size() > MAX_SIGNATURES) {
-            throw new MalformedTextException(line, Flaw.BAD_SIGNATURE_LINE);
+            throw new MalformedTextException(line, FormatError.BAD_SIGNATURE_LINE);
         }
         return new SignedNote(text, signatures);
     }
 
-    private static Signature signature(String line, int number) throws MalformedTextException {
+    private static Signature parseSignature(String line, int number) throws MalformedTextException {
         String[] parts = line.split(" ", 3);
-        if (parts.length == 3 && line.startsWith(MARK) && isKeyName(parts[1])) {
-            byte[] bytes = Canonical.base64(parts[2]).orElse(new byte[0]);
+        if (parts.length == 3 && line.startsWith(SIGNATURE_PREFIX) && isKeyName(parts[1])) {
+            byte[] bytes = CanonicalParser.base64(parts[2]).orElse(new byte[0]);
             if (bytes.length > 4) {
                 int keyId = ByteBuffer.wrap(bytes).getInt();
                 return new Signature(parts[1], keyId, Arrays.copyOfRange(bytes, 4, bytes.length));
             }
         }
-        throw new MalformedTextException(number, Flaw.BAD_SIGNATURE_LINE);
+        throw new MalformedTextException(number, FormatError.BAD_SIGNATURE_LINE);
     }
 
     /** The whole note, as {@link #parse} reads it. */
@@ -98,12 +98,12 @@ public record SignedNote(String text, List<Signature> signatures) {
             if (c == '\n') {
                 line++;
             } else if (c < ' ') {
-                throw new MalformedTextException(line, Flaw.CONTROL_CHARACTER);
+                throw new MalformedTextException(line, FormatError.CONTROL_CHARACTER);
             }
         }
     }
 
-    private static int lines(String text) {
+    private static int countLines(String text) {
         return (int) text.chars().filter(c -> c == '\n').count();
     }
 }

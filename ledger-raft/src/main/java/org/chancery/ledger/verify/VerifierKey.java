@@ -7,7 +7,7 @@ import java.util.Optional;
  * A verifier key, C2SP signed-note "Verifier keys": {@code <name>+<hex key id>+<base64(type || key)>}, of one of the
  * {@linkplain SignatureAlgorithm algorithms}. Its name is, for a log, the log's origin.
  */
-public final class VerifierKey extends NoteKey {
+public final class VerifierKey extends NotePublicKey {
 
     private final SignatureAlgorithm algorithm;
 
@@ -31,15 +31,15 @@ public final class VerifierKey extends NoteKey {
     }
 
     public static VerifierKey parse(String text) throws MalformedTextException {
-        return parse(text, VerifierKey::of);
+        return parse(text, VerifierKey::decode);
     }
 
-    private static Optional<VerifierKey> of(String name, byte[] typed) {
-        return SignatureAlgorithm.typedKey(typed).map(key -> new VerifierKey(name, key.algorithm(), key.publicKey()));
+    private static Optional<VerifierKey> decode(String name, byte[] encoded) {
+        return SignatureAlgorithm.decodeKey(encoded).map(key -> new VerifierKey(name, key.algorithm(), key.publicKey()));
     }
 
-    /** Returns the same key under another log's name; see {@link Siblings}. */
-    public VerifierKey named(String log) {
+    /** Returns the same key under another log's name; see {@link SiblingLogs}. */
+    public VerifierKey withName(String log) {
         return new VerifierKey(log, algorithm, publicKey());
     }
 
@@ -48,8 +48,8 @@ public final class VerifierKey extends NoteKey {
     }
 
     @Override
-    byte[] typed() {
-        return algorithm.typed(publicKey());
+    byte[] encoded() {
+        return algorithm.encodeKey(publicKey());
     }
 
     @Override
@@ -58,9 +58,9 @@ public final class VerifierKey extends NoteKey {
     }
 
     /** Returns whether the signature is valid, canonical and made with this key. */
-    public boolean verifies(SignedNote note, SignedNote.Signature signature) {
-        return made(signature)
-                && algorithm.isOnlyForm(signature.bytes())
-                && algorithm.verifies(publicKey(), note.text().getBytes(StandardCharsets.UTF_8), signature.bytes());
+    public boolean verify(SignedNote note, SignedNote.Signature signature) {
+        return matches(signature)
+                && algorithm.isCanonical(signature.bytes())
+                && algorithm.verify(publicKey(), note.text().getBytes(StandardCharsets.UTF_8), signature.bytes());
     }
 }

@@ -22,7 +22,8 @@ import org.chancery.ledger.Hash;
  * {@code ./data/log.vkey}: one per line, ignoring empty lines and lines starting with {@code #}.
  *
  * <p>Certificates are verified against a certification policy, by default {@code ./data/sealing.policy};
- * {@code --model} gives a BPMN file for element names. Conformance statements are handled by {@link StatementCommand}.
+ * {@code --model} gives a BPMN file for element names. Conformance statements are handled by
+ * {@link VerifyStatementCommand}.
  *
  * <p>Exit codes: 0 valid; 1 not valid; 2 could not be checked.
  */
@@ -30,18 +31,18 @@ public final class VerifyCommand {
 
     private static final Path DEFAULT_KEYS = Path.of("data", "log.vkey");
     /** The office's time zone, as in the console; used unless the page or the user specifies another. */
-    private static final ZoneId OFFICE = ZoneId.of("Asia/Shanghai");
+    private static final ZoneId DEFAULT_ZONE = ZoneId.of("Asia/Shanghai");
 
     private static final int VALID = 0;
     private static final int NOT_VALID = 1;
     private static final int NOT_CHECKED = 2;
 
-    private final Words words;
+    private final VerifierMessages messages;
     private final PrintStream out;
     private final PrintStream err;
 
     VerifyCommand(Locale locale, PrintStream out, PrintStream err) {
-        this.words = new Words(locale);
+        this.messages = new VerifierMessages(locale);
         this.out = out;
         this.err = err;
     }
@@ -57,300 +58,300 @@ public final class VerifyCommand {
         return new VerifyCommand(locale, out, err).run(Path.of(""), arguments);
     }
 
-    /** @param folder the base for relative paths */
-    int run(Path folder, List<String> arguments) {
+    /** @param directory the base for relative paths */
+    int run(Path directory, List<String> arguments) {
         try {
-            return StatementCommand.isMeant(folder, arguments)
-                    ? new StatementCommand(words, out, err).run(folder, arguments)
-                    : check(folder, VerifyRequest.of(arguments));
-        } catch (NotChecked e) {
-            err.println(e.said(words));
+            return VerifyStatementCommand.appliesTo(directory, arguments)
+                    ? new VerifyStatementCommand(messages, out, err).run(directory, arguments)
+                    : check(directory, VerifyOptions.parse(arguments));
+        } catch (CannotVerifyException e) {
+            err.println(e.describe(messages));
             if (e.key().equals("error.option")) {
-                err.println(words.say("usage", DEFAULT_KEYS));
+                err.println(messages.format("usage", DEFAULT_KEYS));
             }
             return NOT_CHECKED;
         } catch (InvalidPathException e) {
-            err.println(words.say("error.name", e.getInput()));
+            err.println(messages.format("error.name", e.getInput()));
             return NOT_CHECKED;
         } catch (RuntimeException | VirtualMachineError e) { // if uncaught, the exit code would be 1, which means not valid
-            err.println(words.say("error.unexpected", e));
+            err.println(messages.format("error.unexpected", e));
             return NOT_CHECKED;
         }
     }
 
-    private int check(Path folder, VerifyRequest request) throws NotChecked {
-        List<CheckedFile.Read> files = new ArrayList<>();
+    private int check(Path directory, VerifyOptions request) throws CannotVerifyException {
+        List<FileVerdict.InputFile> files = new ArrayList<>();
         for (Path name : request.files()) {
-            files.add(new CheckedFile.Read(name, read(folder.resolve(name))));
+            files.add(new FileVerdict.InputFile(name, read(directory.resolve(name))));
         }
-        Optional<CheckedFile.Read> certificate = files.stream()
-                .filter(file -> CaseCertificateNote.begins(file.bytes()))
+        Optional<FileVerdict.InputFile> certificate = files.stream()
+                .filter(file -> CaseCertificateNote.hasHeader(file.bytes()))
                 .findFirst();
         if (certificate.isPresent()) {
-            return certificate(folder, request, certificate.get().bytes()) ? VALID : NOT_VALID;
+            return checkCertificate(directory, request, certificate.get().bytes()) ? VALID : NOT_VALID;
         }
         if (request.model().isPresent()) {
-            throw new NotChecked("error.model.alone", request.model().get());
+            throw new CannotVerifyException("error.model.alone", request.model().get());
         }
-        Trust trust = trust(folder, request);
+        VerifierTrust trust = buildTrust(directory, request);
         ReceiptVerifier verifier = new ReceiptVerifier(trust);
-        CheckedFile file = CheckedFile.of(files, verifier);
-        out.println(words.verdict(file.verdict()));
+        FileVerdict file = FileVerdict.of(files, verifier);
+        out.println(messages.verdict(file.verdict()));
         if (files.size() > 1) {
-            out.println(words.say("file", file.name()));
+            out.println(messages.format("file", file.name()));
         }
         try {
-            told(file, verifier, trust, request);
+            printContent(file, verifier, trust, request);
         } catch (MalformedTextException e) {
             throw new IllegalStateException("cannot parse a verified receipt", e);
         }
-        return file.holds() ? VALID : NOT_VALID;
+        return file.isValid() ? VALID : NOT_VALID;
     }
 
-    private Trust trust(Path folder, VerifyRequest request) throws NotChecked {
-        Optional<WitnessPolicy> policy = policy(folder, request);
-        List<VerifierKey> trusted = keys(folder, request, policy);
-        Trust trust = policy.map(known -> Trust.in(trusted, known))
-                .orElseGet(() -> Trust.in(trusted))
-                .demanding(request.required());
+    private VerifierTrust buildTrust(Path directory, VerifyOptions request) throws CannotVerifyException {
+        Optional<WitnessPolicy> policy = loadPolicy(directory, request);
+        List<VerifierKey> trusted = loadKeys(directory, request, policy);
+        VerifierTrust trust = policy.map(known -> VerifierTrust.of(trusted, known))
+                .orElseGet(() -> VerifierTrust.of(trusted))
+                .withRequiredAlgorithms(request.required());
         return (request.officers().isEmpty()
                         ? trust
-                        : trust.orderedBy(officers(folder, request.officers().get())))
-                .inTheLightOf(history(folder, request));
+                        : trust.withOfficers(loadOfficers(directory, request.officers().get())))
+                .withHistory(loadHistory(directory, request));
     }
 
     /** Prints the content of an authentic file, even if its status was superseded. */
-    private void told(CheckedFile file, ReceiptVerifier verifier, Trust trust, VerifyRequest request)
+    private void printContent(FileVerdict file, ReceiptVerifier verifier, VerifierTrust trust, VerifyOptions request)
             throws MalformedTextException {
-        if (file.alone() instanceof Verdict.ValidCase page) {
-            PageText text = PageText.parse(file.bytes()).data();
+        if (file.individualVerdict() instanceof ReceiptVerdict.ValidCase page) {
+            ProofPageData text = ProofPageData.parse(file.bytes()).data();
             ZoneId zone = request.zone()
-                    .or(() -> text.zone().flatMap(ValueWords::zone))
-                    .orElse(OFFICE);
-            ValueWords values = new ValueWords(words, zone, words.titles(text.files()));
-            page.records().forEach(record -> entry(record, values));
-            clock(new ClockStatement(page).lines(words, zone));
-            keys(trust.inTheLightOf(text.history()));
+                    .or(() -> text.zone().flatMap(CommittedValueFormatter::parseZone))
+                    .orElse(DEFAULT_ZONE);
+            CommittedValueFormatter formatter = new CommittedValueFormatter(messages, zone, messages.titles(text.files()));
+            page.records().forEach(record -> printEntry(record, formatter));
+            printClock(new SlaClockReport(page).lines(messages, zone));
+            printKeyHistory(trust.withHistory(text.history()));
             return;
         }
-        if (file.alone() instanceof Verdict.Anchored side) {
-            side(side, SideReceiptText.parse(file.bytes()), verifier);
+        if (file.individualVerdict() instanceof ReceiptVerdict.Anchored side) {
+            printSideRecord(side, SideReceiptText.parse(file.bytes()), verifier);
         }
-        if (file.alone() instanceof Verdict.Measured measured) {
-            side(measured.entry(), ReadingReceiptText.parse(file.bytes()).entry(), verifier);
+        if (file.individualVerdict() instanceof ReceiptVerdict.Measured measured) {
+            printSideRecord(measured.entry(), ReadingReceiptText.parse(file.bytes()).entry(), verifier);
         }
-        if (file.alone() instanceof Verdict.Valid valid) {
-            ValueWords values = new ValueWords(words, request.zone().orElse(OFFICE), Map.of());
-            erasures(valid);
+        if (file.individualVerdict() instanceof ReceiptVerdict.Valid valid) {
+            CommittedValueFormatter formatter = new CommittedValueFormatter(messages, request.zone().orElse(DEFAULT_ZONE), Map.of());
+            printErasures(valid);
             ReceiptText receipt = ReceiptText.parse(file.bytes());
-            details(receipt, verifier.signers(receipt), values);
-            witnesses(valid);
+            printDetails(receipt, verifier.signers(receipt), formatter);
+            printWitnesses(valid);
         }
-        keys(trust);
+        printKeyHistory(trust);
     }
 
-    private void side(Verdict.Anchored side, SideReceiptText receipt, ReceiptVerifier verifier) {
+    private void printSideRecord(ReceiptVerdict.Anchored side, SideReceiptText receipt, ReceiptVerifier verifier) {
         out.println();
-        out.println(words.say("record"));
-        out.println(Words.harmless(receipt.record()).indent(2).stripTrailing());
+        out.println(messages.format("record"));
+        out.println(VerifierMessages.sanitize(receipt.record()).indent(2).stripTrailing());
         out.println();
-        out.println(words.say("anchor", side.anchor().index()));
-        ReceiptText anchored = receipt.anchored();
-        details(anchored, verifier.signers(anchored), new ValueWords(words, OFFICE, Map.of()));
-        witnesses(side.anchor());
+        out.println(messages.format("anchor", side.anchor().index()));
+        ReceiptText anchored = receipt.anchorReceipt();
+        printDetails(anchored, verifier.signers(anchored), new CommittedValueFormatter(messages, DEFAULT_ZONE, Map.of()));
+        printWitnesses(side.anchor());
     }
 
-    private boolean certificate(Path folder, VerifyRequest request, byte[] file) throws NotChecked {
+    private boolean checkCertificate(Path directory, VerifyOptions request, byte[] file) throws CannotVerifyException {
         if (request.key().isPresent()
                 || request.keyFile().isPresent()
                 || request.history().isPresent()
                 || request.officers().isPresent()
                 || !request.required().isEmpty()
                 || request.files().size() > 1) {
-            throw new NotChecked("error.certificate", "");
+            throw new CannotVerifyException("error.certificate", "");
         }
-        Path named = request.policy().orElseGet(CertificateCommand::defaultPolicy);
+        Path policyFile = request.policy().orElseGet(VerifyCertificateCommand::defaultPolicy);
         try {
-            SealPolicy policy = SealPolicy.parse(new String(read(folder.resolve(named)), StandardCharsets.UTF_8));
-            return new CertificateCommand(words, out, request.zone().orElse(OFFICE))
-                    .check(file, policy, model(folder, request));
+            CertificationPolicy policy = CertificationPolicy.parse(new String(read(directory.resolve(policyFile)), StandardCharsets.UTF_8));
+            return new VerifyCertificateCommand(messages, out, request.zone().orElse(DEFAULT_ZONE))
+                    .check(file, policy, loadModel(directory, request));
         } catch (MalformedTextException e) {
-            throw new NotChecked("error.sealing", named, e.line());
+            throw new CannotVerifyException("error.sealing", policyFile, e.line());
         }
     }
 
-    private static ModelNames model(Path folder, VerifyRequest request) throws NotChecked {
+    private static ModelElementNames loadModel(Path directory, VerifyOptions request) throws CannotVerifyException {
         if (request.model().isEmpty()) {
-            return ModelNames.NONE;
+            return ModelElementNames.NONE;
         }
-        return ModelNames.in(read(folder.resolve(request.model().get())))
-                .orElseThrow(() -> new NotChecked("error.model", request.model().get()));
+        return ModelElementNames.parse(read(directory.resolve(request.model().get())))
+                .orElseThrow(() -> new CannotVerifyException("error.model", request.model().get()));
     }
 
-    private void clock(List<String> lines) {
+    private void printClock(List<String> lines) {
         if (!lines.isEmpty()) {
             out.println();
-            out.println(words.say("clock"));
+            out.println(messages.format("clock"));
             lines.forEach(line -> out.println("  " + line.replace('\n', ' ')));
         }
     }
 
     /** Prints the log's key events and who authorised them. */
-    private void keys(Trust trust) {
-        List<KeyAct> acts = trust.limits().acts();
-        if (!acts.isEmpty()) {
+    private void printKeyHistory(VerifierTrust trust) {
+        List<RecordedKeyEvent> events = trust.revocations().events();
+        if (!events.isEmpty()) {
             out.println();
-            out.println(words.say("keys"));
-            acts.stream().flatMap(act -> words.keyAct(act).stream()).forEach(line -> out.println("  " + line));
+            out.println(messages.format("keys"));
+            events.stream().flatMap(event -> messages.keyEvent(event).stream()).forEach(line -> out.println("  " + line));
         }
     }
 
-    private void erasures(Verdict.Valid receipt) {
-        for (ErasureStatement erased : ErasureStatement.in(receipt)) {
+    private void printErasures(ReceiptVerdict.Valid receipt) {
+        for (ErasureReport erased : ErasureReport.findAll(receipt)) {
             out.println();
-            erased.lines(words).forEach(out::println);
+            erased.lines(messages).forEach(out::println);
         }
     }
 
-    private void entry(Verdict.Valid record, ValueWords values) {
+    private void printEntry(ReceiptVerdict.Valid record, CommittedValueFormatter formatter) {
         out.println();
-        out.println(words.say("entry", record.index()));
-        out.println(Words.harmless(JsonLayout.of(record.record())).indent(2).stripTrailing());
-        record.values().forEach(value -> value(value, values));
+        out.println(messages.format("entry", record.index()));
+        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(record.record())).indent(2).stripTrailing());
+        record.values().forEach(value -> printValue(value, formatter));
     }
 
-    private void details(ReceiptText receipt, List<VerifierKey> signers, ValueWords values) {
+    private void printDetails(ReceiptText receipt, List<VerifierKey> signers, CommittedValueFormatter formatter) {
         CheckpointNote checkpoint = receipt.checkpoint();
         out.println();
-        out.println(words.say("record"));
-        out.println(Words.harmless(JsonLayout.of(receipt.record())).indent(2).stripTrailing());
-        values(receipt, values);
+        out.println(messages.format("record"));
+        out.println(VerifierMessages.sanitize(JsonPrettyPrinter.format(receipt.record())).indent(2).stripTrailing());
+        printValues(receipt, formatter);
         out.println();
-        out.println(words.say("proof"));
-        detail("proof.origin", checkpoint.origin());
-        detail("proof.index", receipt.index());
-        detail("proof.size", checkpoint.head().size());
-        detail("proof.leaf", leafHash(receipt));
-        detail("proof.path", words.say("proof.path.value", receipt.proof().size()));
-        detail("proof.root", checkpoint.head().root());
-        signers.forEach(key -> detail("proof.signer." + key.algorithm().label(), key.text()));
-        NodeSignature.in(receipt.record())
+        out.println(messages.format("proof"));
+        printDetail("proof.origin", checkpoint.origin());
+        printDetail("proof.index", receipt.index());
+        printDetail("proof.size", checkpoint.head().size());
+        printDetail("proof.leaf", leafHash(receipt));
+        printDetail("proof.path", messages.format("proof.path.value", receipt.proof().size()));
+        printDetail("proof.root", checkpoint.head().root());
+        signers.forEach(key -> printDetail("proof.signer." + key.algorithm().label(), key.text()));
+        NodeSignature.findValid(receipt.record())
                 .ifPresent(by -> out.println("  "
-                        + words.say("proof.node." + by.key().algorithm().label(), by.node()) + ": "
+                        + messages.format("proof.node." + by.key().algorithm().label(), by.node()) + ": "
                         + by.key().text()));
     }
 
-    private void values(ReceiptText receipt, ValueWords values) {
-        int count = CommitmentCheck.of(receipt.record()).count();
+    private void printValues(ReceiptText receipt, CommittedValueFormatter formatter) {
+        int count = CommitmentVerifier.of(receipt.record()).count();
         if (count == 0) {
             return;
         }
         out.println();
-        out.println(words.say("values"));
+        out.println(messages.format("values"));
         if (receipt.values().isEmpty()) {
-            out.println("  " + words.say("values.none", count));
+            out.println("  " + messages.format("values.none", count));
         }
-        receipt.values().forEach(value -> value(value, values));
+        receipt.values().forEach(value -> printValue(value, formatter));
     }
 
-    private void value(CommittedValue value, ValueWords values) {
-        String line = words.say("list.member", values.name(value.name()), values.value(value));
+    private void printValue(CommittedValue value, CommittedValueFormatter formatter) {
+        String line = messages.format("list.member", formatter.formatName(value.name()), formatter.formatValue(value));
         out.println("  " + line.replace('\n', ' '));
     }
 
     private static String leafHash(ReceiptText receipt) {
-        byte[] hash = Rfc6962.leaf(receipt.record().getBytes(StandardCharsets.UTF_8));
+        byte[] hash = MerkleHasher.leaf(receipt.record().getBytes(StandardCharsets.UTF_8));
         return new Hash(hash).base64();
     }
 
-    private void detail(String key, Object value) {
-        out.println("  " + words.say(key) + ": " + Words.harmless(value.toString()));
+    private void printDetail(String key, Object value) {
+        out.println("  " + messages.format(key) + ": " + VerifierMessages.sanitize(value.toString()));
     }
 
-    private void witnesses(Verdict.Valid receipt) {
+    private void printWitnesses(ReceiptVerdict.Valid receipt) {
         receipt.witnesses().signed().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .forEach(signed -> detail("proof.witness", signed.getKey() + ", " + words.moment(signed.getValue())));
-        receipt.witnesses().unchecked().forEach(name -> detail("proof.unchecked", name));
+                .forEach(signed -> printDetail("proof.witness", signed.getKey() + ", " + messages.formatTime(signed.getValue())));
+        receipt.witnesses().unchecked().forEach(name -> printDetail("proof.unchecked", name));
     }
 
-    private static Optional<WitnessPolicy> policy(Path folder, VerifyRequest request) throws NotChecked {
+    private static Optional<WitnessPolicy> loadPolicy(Path directory, VerifyOptions request) throws CannotVerifyException {
         if (request.policy().isEmpty()) {
             return Optional.empty();
         }
         Path file = request.policy().get();
         try {
-            return Optional.of(WitnessPolicy.parse(new String(read(folder.resolve(file)), StandardCharsets.UTF_8)));
+            return Optional.of(WitnessPolicy.parse(new String(read(directory.resolve(file)), StandardCharsets.UTF_8)));
         } catch (MalformedTextException e) {
-            throw new NotChecked("error.policy", file, e.line());
+            throw new CannotVerifyException("error.policy", file, e.line());
         }
     }
 
-    private static Officers officers(Path folder, Path file) throws NotChecked {
+    private static KeyOfficers loadOfficers(Path directory, Path file) throws CannotVerifyException {
         try {
-            return Officers.parse(new String(read(folder.resolve(file)), StandardCharsets.UTF_8));
+            return KeyOfficers.parse(new String(read(directory.resolve(file)), StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {
-            throw new NotChecked("error.officers", file, e.line());
+            throw new CannotVerifyException("error.officers", file, e.line());
         }
     }
 
-    private static KeyHistory history(Path folder, VerifyRequest request) throws NotChecked {
+    private static KeyHistory loadHistory(Path directory, VerifyOptions request) throws CannotVerifyException {
         if (request.history().isEmpty()) {
             return KeyHistory.NONE;
         }
         Path file = request.history().get();
         try {
-            return KeyHistory.parse(new String(read(folder.resolve(file)), StandardCharsets.UTF_8));
+            return KeyHistory.parse(new String(read(directory.resolve(file)), StandardCharsets.UTF_8));
         } catch (MalformedTextException e) {
-            throw new NotChecked("error.history", file, e.line());
+            throw new CannotVerifyException("error.history", file, e.line());
         }
     }
 
     /** Returns the explicit keys, else the policy's log keys, else the local node's. */
-    private static List<VerifierKey> keys(Path folder, VerifyRequest request, Optional<WitnessPolicy> policy)
-            throws NotChecked {
+    private static List<VerifierKey> loadKeys(Path directory, VerifyOptions request, Optional<WitnessPolicy> policy)
+            throws CannotVerifyException {
         List<VerifierKey> logs = policy.stream()
                 .flatMap(known -> known.logs().stream())
                 .map(WitnessPolicy.Log::key)
                 .toList();
         return logs.isEmpty() || request.key().isPresent() || request.keyFile().isPresent()
-                ? keys(folder, request)
+                ? loadKeys(directory, request)
                 : logs;
     }
 
-    private static List<VerifierKey> keys(Path folder, VerifyRequest request) throws NotChecked {
+    private static List<VerifierKey> loadKeys(Path directory, VerifyOptions request) throws CannotVerifyException {
         if (request.key().isPresent()) {
-            return List.of(key(request.key().get()));
+            return List.of(parseKey(request.key().get()));
         }
-        Path file = folder.resolve(request.keyFile().orElse(DEFAULT_KEYS));
+        Path file = directory.resolve(request.keyFile().orElse(DEFAULT_KEYS));
         List<VerifierKey> keys = new ArrayList<>();
         if (Files.exists(file) || request.keyFile().isPresent()) {
             for (String line : new String(read(file), StandardCharsets.UTF_8).split("\\R")) {
                 if (!line.isBlank() && !line.startsWith("#")) {
-                    keys.add(key(line.strip()));
+                    keys.add(parseKey(line.strip()));
                 }
             }
         }
         if (keys.isEmpty()) {
-            throw new NotChecked("error.keys", file);
+            throw new CannotVerifyException("error.keys", file);
         }
         return keys;
     }
 
-    private static VerifierKey key(String text) throws NotChecked {
+    private static VerifierKey parseKey(String text) throws CannotVerifyException {
         try {
             return VerifierKey.parse(text);
         } catch (MalformedTextException e) {
-            throw new NotChecked("error.key", text);
+            throw new CannotVerifyException("error.key", text);
         }
     }
 
     /** Reads at most one byte past the page size limit, which is enough to detect an oversized file. */
-    private static byte[] read(Path file) throws NotChecked {
+    private static byte[] read(Path file) throws CannotVerifyException {
         try (var in = Files.newInputStream(file)) {
-            return in.readNBytes(PageText.MAX_BYTES + 1);
+            return in.readNBytes(ProofPageData.MAX_BYTES + 1);
         } catch (IOException e) {
-            throw new NotChecked("error.read", file, e.getClass().getSimpleName());
+            throw new CannotVerifyException("error.read", file, e.getClass().getSimpleName());
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * A witness's public key for cosigning checkpoints: C2SP tlog-cosignature, Ed25519 (signature type 0x04). Its text form
  * is a C2SP signed-note verifier key, named after the witness.
  */
-public final class WitnessKey extends NoteKey {
+public final class WitnessKey extends NotePublicKey {
 
     private static final byte COSIGNATURE = 4;
 
@@ -20,19 +20,19 @@ public final class WitnessKey extends NoteKey {
     private static final long LAST_SECOND = 253_402_300_799L;
 
     /** Timestamp and Ed25519 signature. */
-    private static final int LENGTH = Long.BYTES + Ed25519.SIGNATURE_LENGTH;
+    private static final int LENGTH = Long.BYTES + Ed25519Verifier.SIGNATURE_LENGTH;
 
     /** The state of this witness's cosignature on a checkpoint. */
-    public sealed interface Finding {
+    public sealed interface CosignatureStatus {
 
         /** The witness cosigned: at this time (to the second) it knew no larger consistent tree of this log. */
-        record Cosigned(Instant at) implements Finding {}
+        record Cosigned(Instant at) implements CosignatureStatus {}
 
         /** No signature refers to its key. */
-        record Absent() implements Finding {}
+        record Absent() implements CosignatureStatus {}
 
         /** A signature refers to its key but is invalid; C2SP signed-note requires rejecting the whole note. */
-        record Forged() implements Finding {}
+        record Forged() implements CosignatureStatus {}
     }
 
     /**
@@ -45,17 +45,17 @@ public final class WitnessKey extends NoteKey {
 
     /** Parses the text form; keys of another signature type are rejected. */
     public static WitnessKey parse(String text) throws MalformedTextException {
-        return parse(text, WitnessKey::of);
+        return parse(text, WitnessKey::decode);
     }
 
-    private static Optional<WitnessKey> of(String name, byte[] typed) {
-        return typed.length == 1 + Ed25519.KEY_LENGTH && typed[0] == COSIGNATURE
-                ? Optional.of(new WitnessKey(name, Arrays.copyOfRange(typed, 1, typed.length)))
+    private static Optional<WitnessKey> decode(String name, byte[] encoded) {
+        return encoded.length == 1 + Ed25519Verifier.KEY_LENGTH && encoded[0] == COSIGNATURE
+                ? Optional.of(new WitnessKey(name, Arrays.copyOfRange(encoded, 1, encoded.length)))
                 : Optional.empty();
     }
 
     @Override
-    byte[] typed() {
+    byte[] encoded() {
         byte[] key = publicKey();
         return ByteBuffer.allocate(1 + key.length).put(COSIGNATURE).put(key).array();
     }
@@ -63,10 +63,10 @@ public final class WitnessKey extends NoteKey {
     /** First four bytes of {@code SHA-256(name || 0x0A || type || key)}. */
     @Override
     public int keyId() {
-        MessageDigest digest = Rfc6962.sha256();
+        MessageDigest digest = MerkleHasher.sha256();
         digest.update(name().getBytes(StandardCharsets.UTF_8));
         digest.update((byte) '\n');
-        return ByteBuffer.wrap(digest.digest(typed())).getInt();
+        return ByteBuffer.wrap(digest.digest(encoded())).getInt();
     }
 
     /**
@@ -83,37 +83,37 @@ public final class WitnessKey extends NoteKey {
      *
      * @param signature Ed25519 over {@link #message}
      */
-    public SignedNote.Signature line(long seconds, byte[] signature) {
+    public SignedNote.Signature signatureLine(long seconds, byte[] signature) {
         byte[] timestamped =
                 ByteBuffer.allocate(LENGTH).putLong(seconds).put(signature).array();
         return new SignedNote.Signature(name(), keyId(), timestamped);
     }
 
     /** Verifies this witness's cosignatures; if there are several, the earliest counts. */
-    public Finding on(SignedNote checkpoint) {
+    public CosignatureStatus verify(SignedNote checkpoint) {
         List<SignedNote.Signature> lines =
-                checkpoint.signatures().stream().filter(this::made).toList();
+                checkpoint.signatures().stream().filter(this::matches).toList();
         if (lines.isEmpty()) {
-            return new Finding.Absent();
+            return new CosignatureStatus.Absent();
         }
         List<Instant> times =
-                lines.stream().flatMap(line -> time(checkpoint, line).stream()).toList();
+                lines.stream().flatMap(line -> verifiedTime(checkpoint, line).stream()).toList();
         return times.size() == lines.size()
-                ? new Finding.Cosigned(times.stream().min(Instant::compareTo).orElseThrow())
-                : new Finding.Forged();
+                ? new CosignatureStatus.Cosigned(times.stream().min(Instant::compareTo).orElseThrow())
+                : new CosignatureStatus.Forged();
     }
 
-    private Optional<Instant> time(SignedNote checkpoint, SignedNote.Signature line) {
+    private Optional<Instant> verifiedTime(SignedNote checkpoint, SignedNote.Signature line) {
         if (line.bytes().length != LENGTH) {
             return Optional.empty();
         }
         ByteBuffer bytes = ByteBuffer.wrap(line.bytes());
         long seconds = bytes.getLong();
-        byte[] signature = new byte[Ed25519.SIGNATURE_LENGTH];
+        byte[] signature = new byte[Ed25519Verifier.SIGNATURE_LENGTH];
         bytes.get(signature);
         return seconds > 0
                         && seconds <= LAST_SECOND
-                        && Ed25519.verifies(publicKey(), message(checkpoint, seconds), signature)
+                        && Ed25519Verifier.verify(publicKey(), message(checkpoint, seconds), signature)
                 ? Optional.of(Instant.ofEpochSecond(seconds))
                 : Optional.empty();
     }

@@ -48,20 +48,20 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
         record One(Witness witness) implements Quorum {}
 
         /** At least {@code needed} of the members must be met. */
-        record Some(int needed, List<Quorum> members) implements Quorum {
-            public Some {
+        record Threshold(int needed, List<Quorum> members) implements Quorum {
+            public Threshold {
                 members = List.copyOf(members);
             }
         }
 
         /** Returns when the rule was first met; {@link Instant#MIN} if it requires nothing. */
-        private Optional<Instant> since(Map<String, Instant> signed) {
+        private Optional<Instant> metSince(Map<String, Instant> signed) {
             return switch (this) {
                 case None() -> Optional.of(Instant.MIN);
                 case One(Witness witness) -> Optional.ofNullable(signed.get(witness.label()));
-                case Some(int needed, List<Quorum> members) ->
+                case Threshold(int needed, List<Quorum> members) ->
                     members.stream()
-                            .flatMap(member -> member.since(signed).stream())
+                            .flatMap(member -> member.metSince(signed).stream())
                             .sorted()
                             .skip(needed - 1L)
                             .findFirst();
@@ -72,7 +72,7 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
             return switch (this) {
                 case None() -> Stream.of();
                 case One(Witness witness) -> Stream.of(witness.label());
-                case Some(int needed, List<Quorum> members) -> members.stream().flatMap(Quorum::labels);
+                case Threshold(int needed, List<Quorum> members) -> members.stream().flatMap(Quorum::labels);
             };
         }
     }
@@ -86,7 +86,7 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
      * @param missing labels of the quorum's witnesses that did not cosign
      * @param forged labels of the witnesses whose cosignature is forged
      */
-    public record Standing(
+    public record Evaluation(
             boolean met,
             Optional<Instant> since,
             Map<String, Instant> signed,
@@ -100,7 +100,7 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
 
     /** Reads a policy file. */
     public static WitnessPolicy parse(String file) throws MalformedTextException {
-        return new PolicyParser().parse(file);
+        return new WitnessPolicyParser().parse(file);
     }
 
     /** Creates a policy that requires any {@code needed} of these witnesses, for any log. */
@@ -109,24 +109,24 @@ public record WitnessPolicy(List<Log> logs, List<Witness> witnesses, Quorum quor
                 .map(key -> new Witness(key.name(), key, Optional.empty()))
                 .toList();
         List<Quorum> members = witnesses.stream().<Quorum>map(Quorum.One::new).toList();
-        return new WitnessPolicy(List.of(), witnesses, new Quorum.Some(needed, members));
+        return new WitnessPolicy(List.of(), witnesses, new Quorum.Threshold(needed, members));
     }
 
     /** Evaluates a checkpoint's cosignatures, without checking the log's own signature. */
-    public Standing on(SignedNote checkpoint) {
+    public Evaluation evaluate(SignedNote checkpoint) {
         Map<String, Instant> signed = new TreeMap<>();
         List<String> forged = new ArrayList<>();
         for (Witness witness : witnesses) {
-            switch (witness.key().on(checkpoint)) {
-                case WitnessKey.Finding.Cosigned(Instant at) -> signed.put(witness.label(), at);
-                case WitnessKey.Finding.Forged() -> forged.add(witness.label());
-                case WitnessKey.Finding.Absent() -> {}
+            switch (witness.key().verify(checkpoint)) {
+                case WitnessKey.CosignatureStatus.Cosigned(Instant at) -> signed.put(witness.label(), at);
+                case WitnessKey.CosignatureStatus.Forged() -> forged.add(witness.label());
+                case WitnessKey.CosignatureStatus.Absent() -> {}
             }
         }
-        Optional<Instant> since = forged.isEmpty() ? quorum.since(signed) : Optional.empty();
+        Optional<Instant> since = forged.isEmpty() ? quorum.metSince(signed) : Optional.empty();
         List<String> missing =
                 quorum.labels().filter(label -> !signed.containsKey(label)).collect(Collectors.toList());
-        return new Standing(
+        return new Evaluation(
                 since.isPresent(), since.filter(when -> !when.equals(Instant.MIN)), signed, missing, forged);
     }
 }

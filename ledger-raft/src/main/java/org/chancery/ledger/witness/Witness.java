@@ -14,16 +14,16 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Judge;
-import org.chancery.ledger.Lawfulness;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceStatement;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.log.Disk;
-import org.chancery.ledger.log.FileDisk;
-import org.chancery.ledger.log.FolderLock;
-import org.chancery.ledger.log.SigningKey;
+import org.chancery.ledger.log.DiskIo;
+import org.chancery.ledger.log.FileSystemDiskIo;
+import org.chancery.ledger.log.DirectoryLock;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.Rfc6962;
+import org.chancery.ledger.verify.MerkleHasher;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessKey;
@@ -31,40 +31,40 @@ import org.chancery.ledger.verify.WitnessKey;
 /**
  * A witness: cosigns checkpoints of the logs it follows, but never two inconsistent ones (C2SP tlog-witness).
  *
- * <p><b>Durability.</b> {@link #add} persists a cosignature before returning it, so after a crash the witness knows
- * every cosignature it has issued.
+ * <p><b>Durability.</b> {@link #addCheckpoint} persists a cosignature before returning it, so after a crash the witness
+ * knows every cosignature it has issued.
  *
  * <p><b>Threading.</b> All methods are thread-safe.
  */
 public final class Witness implements AutoCloseable {
 
     /** Role and name suffix of the key that signs conformance statements. */
-    static final String LAWFULNESS = "lawfulness";
+    static final String CONFORMANCE_ROLE = "lawfulness";
 
-    private final Path folder;
-    private final Disk disk;
+    private final Path directory;
+    private final DiskIo disk;
     private final Clock clock;
     private final WitnessSigner signer;
-    private final SigningKey opinion;
+    private final FileSigningKey conformanceKey;
     private final Map<String, WitnessedLog> logs;
-    private final Map<String, Jury> juries = new ConcurrentHashMap<>();
-    private final Comparisons comparisons = new Comparisons();
-    private final Map<String, Comparisons> ofShards = new ConcurrentSkipListMap<>();
-    private final FolderLock lock;
+    private final Map<String, ConformanceAttestor> attestors = new ConcurrentHashMap<>();
+    private final PeerComparisonTracker comparisons = new PeerComparisonTracker();
+    private final Map<String, PeerComparisonTracker> shardComparisons = new ConcurrentSkipListMap<>();
+    private final DirectoryLock lock;
 
     private Witness(
-            Path folder,
-            Disk disk,
+            Path directory,
+            DiskIo disk,
             Clock clock,
             WitnessSigner signer,
-            SigningKey opinion,
+            FileSigningKey conformanceKey,
             Map<String, WitnessedLog> logs,
-            FolderLock lock) {
-        this.folder = folder;
+            DirectoryLock lock) {
+        this.directory = directory;
         this.disk = disk;
         this.clock = clock;
         this.signer = signer;
-        this.opinion = opinion;
+        this.conformanceKey = conformanceKey;
         this.logs = logs;
         this.lock = lock;
     }
@@ -72,57 +72,57 @@ public final class Witness implements AutoCloseable {
     /**
      * Opens a witness, creating its directory and keys on first use.
      *
-     * @param folder its directory; see the package documentation
+     * @param directory its directory; see the package documentation
      * @param name the name in its cosignatures, e.g. {@code court.example/witness}
      * @param logs the keys of the logs to follow, each named after its log's origin; a log may have several
      * @throws LedgerException.Unavailable if the directory is unusable or already in use
      * @throws LedgerException.DamagedStore if its last cosigned checkpoint cannot be determined
      */
-    public static Witness open(Path folder, String name, Collection<VerifierKey> logs, Clock clock) {
-        return open(folder, name, logs, clock, new FileDisk(folder));
+    public static Witness open(Path directory, String name, Collection<VerifierKey> logs, Clock clock) {
+        return open(directory, name, logs, clock, new FileSystemDiskIo(directory));
     }
 
-    static Witness open(Path folder, String name, Collection<VerifierKey> logs, Clock clock, Disk disk) {
+    static Witness open(Path directory, String name, Collection<VerifierKey> logs, Clock clock, DiskIo disk) {
         try {
-            Files.createDirectories(folder);
-            FolderLock lock = FolderLock.take(folder);
+            Files.createDirectories(directory);
+            DirectoryLock lock = DirectoryLock.acquire(directory);
             try {
-                return open(folder, name, logs, clock, disk, lock);
+                return open(directory, name, logs, clock, disk, lock);
             } catch (IOException | RuntimeException e) {
                 lock.close();
                 throw e;
             }
         } catch (IOException e) {
-            throw new LedgerException.Unavailable("The witness in " + folder + " does not start: " + e.getMessage(), e);
+            throw new LedgerException.Unavailable("The witness in " + directory + " does not start: " + e.getMessage(), e);
         }
     }
 
     private static Witness open(
-            Path folder, String name, Collection<VerifierKey> logs, Clock clock, Disk disk, FolderLock lock)
+            Path directory, String name, Collection<VerifierKey> logs, Clock clock, DiskIo disk, DirectoryLock lock)
             throws IOException {
         if (!SignedNote.isKeyName(name)) {
             throw new IOException("'" + name + "' is not a valid key name: no spaces, no plus sign");
         }
-        WitnessSigner signer = WitnessSigner.open(folder.resolve("keys").resolve("witness.p12"), name, clock);
-        Files.writeString(folder.resolve("witness.vkey"), signer.publicKey().text() + "\n");
-        SigningKey opinion = SigningKey.open(
-                folder.resolve("keys").resolve(LAWFULNESS + ".p12"), LAWFULNESS, name + "/" + LAWFULNESS);
+        WitnessSigner signer = WitnessSigner.open(directory.resolve("keys").resolve("witness.p12"), name, clock);
+        Files.writeString(directory.resolve("witness.vkey"), signer.publicKey().text() + "\n");
+        FileSigningKey conformanceKey = FileSigningKey.open(
+                directory.resolve("keys").resolve(CONFORMANCE_ROLE + ".p12"), CONFORMANCE_ROLE, name + "/" + CONFORMANCE_ROLE);
         Files.writeString(
-                folder.resolve(LAWFULNESS + ".vkey"), verifierKey(opinion).text() + "\n");
+                directory.resolve(CONFORMANCE_ROLE + ".vkey"), verifierKey(conformanceKey).text() + "\n");
         Map<String, List<VerifierKey>> byOrigin = logs.stream().collect(Collectors.groupingBy(VerifierKey::name));
         Map<String, WitnessedLog> witnessed = new ConcurrentSkipListMap<>();
         for (Map.Entry<String, List<VerifierKey>> log : byOrigin.entrySet()) {
-            Path files = folder.resolve("logs").resolve(originHash(log.getKey()));
+            Path files = directory.resolve("logs").resolve(originHash(log.getKey()));
             witnessed.put(
                     log.getKey(),
-                    new WitnessedLog(log.getKey(), log.getValue(), signer, new WitnessFiles(files, disk)));
+                    new WitnessedLog(log.getKey(), log.getValue(), signer, new WitnessCheckpointStore(files, disk)));
         }
-        return new Witness(folder, disk, clock, signer, opinion, witnessed, lock);
+        return new Witness(directory, disk, clock, signer, conformanceKey, witnessed, lock);
     }
 
     /** Replaces the keys trusted for their log. */
-    void follow(List<VerifierKey> log) {
-        Optional.ofNullable(logs.get(log.getFirst().name())).ifPresent(followed -> followed.signedWith(log));
+    void setLogKeys(List<VerifierKey> log) {
+        Optional.ofNullable(logs.get(log.getFirst().name())).ifPresent(followed -> followed.setKeys(log));
     }
 
     /**
@@ -130,15 +130,15 @@ public final class Witness implements AutoCloseable {
      *
      * @throws LedgerException as {@link #open}
      */
-    synchronized void followAlso(List<VerifierKey> log) {
+    synchronized void addLog(List<VerifierKey> log) {
         String origin = log.getFirst().name();
         try {
             if (!logs.containsKey(origin)) {
-                logs.put(origin, new WitnessedLog(origin, log, signer, new WitnessFiles(logFolder(origin), disk)));
+                logs.put(origin, new WitnessedLog(origin, log, signer, new WitnessCheckpointStore(logDirectory(origin), disk)));
             }
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
-                    "The witness in " + folder + " cannot follow " + origin + ": " + e.getMessage(), e);
+                    "The witness in " + directory + " cannot follow " + origin + ": " + e.getMessage(), e);
         }
     }
 
@@ -153,77 +153,77 @@ public final class Witness implements AutoCloseable {
      * @param request body of {@code POST add-checkpoint}
      * @throws LedgerException.Unavailable if its directory is not writable; nothing was signed
      */
-    public Answer add(byte[] request) {
+    public AddCheckpointResponse addCheckpoint(byte[] request) {
         try {
-            return add(AddCheckpoint.parse(request));
+            return addCheckpoint(AddCheckpointRequest.parse(request));
         } catch (MalformedTextException e) {
-            return new Answer.Refused(Answer.Reason.MALFORMED);
+            return new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.MALFORMED);
         }
     }
 
-    Answer add(AddCheckpoint request) {
+    AddCheckpointResponse addCheckpoint(AddCheckpointRequest request) {
         WitnessedLog log = logs.get(request.checkpoint().origin());
-        return log == null ? new Answer.Refused(Answer.Reason.UNKNOWN_LOG) : log.add(request);
+        return log == null ? new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.UNKNOWN_LOG) : log.add(request);
     }
 
     /** Checks a checkpoint's origin and signature, and returns the rejection reason, if any. */
-    Optional<Answer.Reason> objection(String origin, SignedNote note) {
+    Optional<AddCheckpointResponse.Reason> checkSignature(String origin, SignedNote note) {
         WitnessedLog log = logs.get(origin);
-        return log == null ? Optional.of(Answer.Reason.UNKNOWN_LOG) : log.objection(note);
+        return log == null ? Optional.of(AddCheckpointResponse.Reason.UNKNOWN_LOG) : log.checkSignature(note);
     }
 
     /** Stores a signed checkpoint that the log could not prove consistent with the last cosigned one. */
-    void keepInconsistent(String origin, SignedNote note) {
-        Optional.ofNullable(logs.get(origin)).ifPresent(log -> log.keepInconsistent(note));
+    void saveInconsistent(String origin, SignedNote note) {
+        Optional.ofNullable(logs.get(origin)).ifPresent(log -> log.saveInconsistent(note));
     }
 
     /** The last checkpoint of this log that it cosigned, with the cosignature; empty if there is none. */
-    public Optional<SignedNote> newest(String origin) {
-        return Optional.ofNullable(logs.get(origin)).flatMap(WitnessedLog::newest);
+    public Optional<SignedNote> latestCheckpoint(String origin) {
+        return Optional.ofNullable(logs.get(origin)).flatMap(WitnessedLog::latest);
     }
 
-    /** As {@link #newest}, by the lower-case hex SHA-256 of the origin, as C2SP tlog-witness serves it. */
-    Optional<SignedNote> newestByHash(String hash) {
+    /** As {@link #latestCheckpoint}, by the lower-case hex SHA-256 of the origin, as C2SP tlog-witness serves it. */
+    Optional<SignedNote> latestCheckpointByHash(String hash) {
         return logs.values().stream()
                 .filter(log -> originHash(log.origin()).equals(hash))
                 .findFirst()
-                .flatMap(WitnessedLog::newest);
+                .flatMap(WitnessedLog::latest);
     }
 
     /** Returns the public key for its conformance statements and case certificates. */
-    public VerifierKey lawfulnessKey() {
-        return verifierKey(opinion);
+    public VerifierKey conformanceKey() {
+        return verifierKey(conformanceKey);
     }
 
-    private static VerifierKey verifierKey(SigningKey key) {
+    private static VerifierKey verifierKey(FileSigningKey key) {
         return new VerifierKey(key.name(), key.publicKey());
     }
 
     /**
      * Creates the attestor for a log. It resumes from the saved checker state, or else starts at the first entry.
      *
-     * @param judges creates a checker for each full replay
+     * @param checkers creates a checker for each full replay
      */
-    public Jury jury(String origin, Supplier<Judge> judges) {
-        Jury jury = new Jury(
+    public ConformanceAttestor createAttestor(String origin, Supplier<ConformanceChecker> checkers) {
+        ConformanceAttestor attestor = new ConformanceAttestor(
                 origin,
-                opinion,
+                conformanceKey,
                 key().name(),
-                judges,
-                files(origin),
-                certificates(origin),
-                new JudgeFolder(logFolder(origin).resolve("judge"), disk, opinion, origin),
+                checkers,
+                statementStore(origin),
+                certificateDirectory(origin),
+                new CheckerSnapshotStore(logDirectory(origin).resolve("judge"), disk, conformanceKey, origin),
                 clock);
-        juries.put(origin, jury);
-        return jury;
+        attestors.put(origin, attestor);
+        return attestor;
     }
 
-    private StatementFiles files(String origin) {
-        return new StatementFiles(logFolder(origin), disk);
+    private ConformanceStatementStore statementStore(String origin) {
+        return new ConformanceStatementStore(logDirectory(origin), disk);
     }
 
-    private Path certificates(String origin) {
-        return logFolder(origin).resolve("certificates");
+    private Path certificateDirectory(String origin) {
+        return logDirectory(origin).resolve("certificates");
     }
 
     /**
@@ -236,26 +236,26 @@ public final class Witness implements AutoCloseable {
         return logs.keySet().stream()
                 .filter(origin -> originHash(origin).equals(log))
                 .findFirst()
-                .flatMap(origin -> new CertificateFiles(certificates(origin)).byHash(caseHash))
-                .filter(kept -> kept.signedBy(lawfulnessKey()));
+                .flatMap(origin -> new CaseCertificateStore(certificateDirectory(origin)).findByHash(caseHash))
+                .filter(stored -> stored.isSignedBy(conformanceKey()));
     }
 
-    private Path logFolder(String origin) {
-        return folder.resolve("logs").resolve(originHash(origin));
+    private Path logDirectory(String origin) {
+        return directory.resolve("logs").resolve(originHash(origin));
     }
 
     /** Returns its latest conformance statement for the log, if any. */
-    Optional<Lawfulness> lawfulness(String origin) {
-        Jury jury = juries.get(origin);
-        return jury == null ? files(origin).newest(origin, lawfulnessKey()) : jury.newest();
+    Optional<ConformanceStatement> latestStatement(String origin) {
+        ConformanceAttestor attestor = attestors.get(origin);
+        return attestor == null ? statementStore(origin).load(origin, conformanceKey()) : attestor.latestStatement();
     }
 
-    /** As {@link #lawfulness}, by the lower-case hex SHA-256 of the origin. */
-    Optional<Lawfulness> lawfulnessByHash(String hash) {
+    /** As {@link #latestStatement}, by the lower-case hex SHA-256 of the origin. */
+    Optional<ConformanceStatement> latestStatementByHash(String hash) {
         return logs.keySet().stream()
                 .filter(origin -> originHash(origin).equals(hash))
                 .findFirst()
-                .flatMap(this::lawfulness);
+                .flatMap(this::latestStatement);
     }
 
     /** Returns how often it saw this log sign two roots for one size. */
@@ -270,22 +270,22 @@ public final class Witness implements AutoCloseable {
     }
 
     /** Returns the peer comparison status of the main log. */
-    Comparisons comparisons() {
+    PeerComparisonTracker comparisons() {
         return comparisons;
     }
 
     /** Returns the peer comparison status of a shard. */
-    Comparisons comparisons(String shard) {
-        return ofShards.computeIfAbsent(shard, first -> new Comparisons());
+    PeerComparisonTracker comparisons(String shard) {
+        return shardComparisons.computeIfAbsent(shard, first -> new PeerComparisonTracker());
     }
 
     /** The shards that it compares with peers. */
     List<String> comparedShards() {
-        return List.copyOf(ofShards.keySet());
+        return List.copyOf(shardComparisons.keySet());
     }
 
     static String originHash(String origin) {
-        return new Hash(Rfc6962.sha256(origin.getBytes(StandardCharsets.UTF_8))).hex();
+        return new Hash(MerkleHasher.sha256(origin.getBytes(StandardCharsets.UTF_8))).hex();
     }
 
     /** Releases the directory lock. */

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.chancery.ledger.Judges;
+import org.chancery.ledger.ConformanceCheckerFactory;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.Siblings;
+import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.ledger.verify.VerifierKey;
 
 /**
@@ -34,24 +34,24 @@ import org.chancery.ledger.verify.VerifierKey;
  */
 public final class WitnessCommand {
 
-    private static final String KEYS = "logs.vkey";
-    private static final int ENDED = 0;
+    private static final String KEYS_FILE = "logs.vkey";
+    private static final int OK = 0;
     private static final int NOT_COSIGNED = 1;
     private static final int NOT_STARTED = 2;
     private static final int NOT_COMPARED = 3;
 
-    private final Words words;
+    private final WitnessMessages messages;
     private final PrintStream out;
     private final PrintStream err;
-    private final Optional<Judges> judges;
+    private final Optional<ConformanceCheckerFactory> checkerFactory;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
-    /** @param judges creates conformance checkers; without it the witness only cosigns */
-    WitnessCommand(Locale locale, PrintStream out, PrintStream err, Optional<Judges> judges) {
-        this.words = new Words(locale);
+    /** @param checkerFactory creates conformance checkers; without it the witness only cosigns */
+    WitnessCommand(Locale locale, PrintStream out, PrintStream err, Optional<ConformanceCheckerFactory> checkerFactory) {
+        this.messages = new WitnessMessages(locale);
         this.out = out;
         this.err = err;
-        this.judges = judges;
+        this.checkerFactory = checkerFactory;
     }
 
     /** Runs a witness that only cosigns. */
@@ -64,13 +64,13 @@ public final class WitnessCommand {
      *
      * @return the exit code
      */
-    public static int start(List<String> arguments, Optional<Judges> judges) {
+    public static int start(List<String> arguments, Optional<ConformanceCheckerFactory> checkerFactory) {
         // By default the JDK server waits forever for an incomplete request.
         System.setProperty("sun.net.httpserver.maxReqTime", "30");
         System.setProperty("sun.net.httpserver.maxRspTime", "30");
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-        WitnessCommand command = new WitnessCommand(Locale.getDefault(), out, err, judges);
+        WitnessCommand command = new WitnessCommand(Locale.getDefault(), out, err, checkerFactory);
         Runtime.getRuntime().addShutdownHook(new Thread(command::stop));
         return command.run(Path.of(""), arguments);
     }
@@ -80,121 +80,121 @@ public final class WitnessCommand {
         stopped.countDown();
     }
 
-    /** @param folder the base for relative paths */
-    int run(Path folder, List<String> arguments) {
+    /** @param directory the base for relative paths */
+    int run(Path directory, List<String> arguments) {
         try {
-            WitnessOptions options = WitnessOptions.of(arguments);
-            Path data = folder.resolve(options.data());
-            List<VerifierKey> trusted = withShards(keys(folder, data, options), options.logs());
+            WitnessOptions options = WitnessOptions.parse(arguments);
+            Path data = directory.resolve(options.data());
+            List<VerifierKey> trusted = withShards(loadKeys(directory, data, options), options.logs());
             try (Witness witness = Witness.open(data, options.org(), trusted, Clock.systemUTC())) {
-                out.println(words.say(
+                out.println(messages.format(
                         "ready",
                         options.org(),
                         witness.key().text(),
                         data,
-                        witness.lawfulnessKey().text()));
+                        witness.conformanceKey().text()));
                 return serve(witness, options);
             }
-        } catch (WitnessOptions.Refused e) {
-            err.println(e.say(words));
-            if (e.aboutOptions()) {
-                err.println(words.say("usage", WitnessOptions.DEFAULT_DATA, KEYS));
+        } catch (WitnessOptions.UsageException e) {
+            err.println(e.describe(messages));
+            if (e.shouldPrintUsage()) {
+                err.println(messages.format("usage", WitnessOptions.DEFAULT_DATA, KEYS_FILE));
             }
             return NOT_STARTED;
         } catch (LedgerException e) {
-            err.println(words.say("error.start", e.getMessage()));
+            err.println(messages.format("error.start", e.getMessage()));
             return NOT_STARTED;
         }
     }
 
-    private int serve(Witness witness, WitnessOptions options) throws WitnessOptions.Refused {
+    private int serve(Witness witness, WitnessOptions options) throws WitnessOptions.UsageException {
         Optional<WitnessServer> server = Optional.empty();
         if (options.listen().isPresent()) {
             server = Optional.of(listen(witness, options.listen().get()));
         }
         try {
-            return options.logs().isEmpty() ? untilStopped() : follow(witness, options);
+            return options.logs().isEmpty() ? awaitStop() : follow(witness, options);
         } finally {
             server.ifPresent(WitnessServer::close);
         }
     }
 
-    private WitnessServer listen(Witness witness, InetSocketAddress address) throws WitnessOptions.Refused {
+    private WitnessServer listen(Witness witness, InetSocketAddress address) throws WitnessOptions.UsageException {
         try {
             WitnessServer server = WitnessServer.start(witness, address);
-            out.println(words.say("listening", address.getHostString() + ":" + server.port()));
+            out.println(messages.format("listening", address.getHostString() + ":" + server.port()));
             return server;
         } catch (IOException e) {
-            throw new WitnessOptions.Refused("error.listen", address, String.valueOf(e.getMessage()));
+            throw new WitnessOptions.UsageException("error.listen", address, String.valueOf(e.getMessage()));
         }
     }
 
-    private int untilStopped() {
+    private int awaitStop() {
         pause(Long.MAX_VALUE);
-        return ENDED;
+        return OK;
     }
 
     private int follow(Witness witness, WitnessOptions options) {
-        Web web = new Web();
-        Map<Following, Sayings> logs = new LinkedHashMap<>();
+        BoundedHttpClient http = new BoundedHttpClient();
+        Map<RemoteLogMonitor, WitnessStatusLogger> logs = new LinkedHashMap<>();
         try {
             for (URI address : options.logs()) {
-                out.println(words.say("following", address));
+                out.println(messages.format("following", address));
                 logs.put(
-                        new Following(witness, web, address, options.peers(), judges, Clock.systemUTC()),
-                        new Sayings(words, out, err));
+                        new RemoteLogMonitor(witness, http, address, options.peers(), checkerFactory, Clock.systemUTC()),
+                        new WitnessStatusLogger(messages, out, err));
             }
             do {
                 List<Integer> codes = new ArrayList<>();
-                for (Map.Entry<Following, Sayings> log : logs.entrySet()) {
-                    codes.add(look(witness, log.getKey(), log.getValue(), options.once()));
+                for (Map.Entry<RemoteLogMonitor, WitnessStatusLogger> log : logs.entrySet()) {
+                    codes.add(poll(witness, log.getKey(), log.getValue(), options.once()));
                 }
                 if (options.once()) {
                     return codes.contains(NOT_COSIGNED) ? NOT_COSIGNED : Collections.max(codes);
                 }
-            } while (!pause(options.every().toMillis()));
+            } while (!pause(options.interval().toMillis()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            logs.keySet().forEach(Following::close);
+            logs.keySet().forEach(RemoteLogMonitor::close);
         }
-        return ENDED;
+        return OK;
     }
 
     /** @return the exit code for {@code --once} */
-    private static int look(Witness witness, Following following, Sayings sayings, boolean once)
+    private static int poll(Witness witness, RemoteLogMonitor monitor, WitnessStatusLogger logger, boolean once)
             throws InterruptedException {
-        boolean good = sayings.look(following.look());
-        List<Comparisons.Standing> peers = following.compare();
-        sayings.peers(peers);
-        sayings.splitViews(witness.logs());
+        boolean good = logger.logPoll(monitor.poll());
+        List<PeerComparisonTracker.Status> peers = monitor.compareWithPeers();
+        logger.logPeers(peers);
+        logger.logSplitViews(witness.logs());
         if (!once) {
-            sayings.opinion(following);
-            return ENDED;
+            logger.logConformance(monitor);
+            return OK;
         }
-        following.awaitOpinion();
-        return sayings.opinion(following) && good ? compared(peers, sayings) : NOT_COSIGNED;
+        monitor.awaitChecked();
+        return logger.logConformance(monitor) && good ? comparisonExitCode(peers, logger) : NOT_COSIGNED;
     }
 
     /** Adds the keys of the followed shards, which use their main ledger's keys. */
     private static List<VerifierKey> withShards(List<VerifierKey> given, List<URI> logs) {
         Set<VerifierKey> all = new LinkedHashSet<>(given);
         logs.stream()
-                .flatMap(log -> Following.shard(log).stream())
-                .flatMap(shard -> given.stream().map(key -> Siblings.of(key.name(), shard)))
-                .forEach(origin -> all.addAll(Siblings.keys(given, origin)));
+                .flatMap(log -> RemoteLogMonitor.shard(log).stream())
+                .flatMap(shard -> given.stream().map(key -> SiblingLogs.of(key.name(), shard)))
+                .forEach(origin -> all.addAll(SiblingLogs.keys(given, origin)));
         return List.copyOf(all);
     }
 
     /** A peer that cannot be compared may hold another history, so it does not count as agreeing. */
-    private static int compared(List<Comparisons.Standing> peers, Sayings sayings) {
-        if (peers.stream().anyMatch(one -> one.found() instanceof PeerComparison.Found.Contradiction)) {
+    private static int comparisonExitCode(List<PeerComparisonTracker.Status> peers, WitnessStatusLogger logger) {
+        if (peers.stream().anyMatch(one -> one.result() instanceof SplitViewDetector.Result.Fork)) {
             return NOT_COSIGNED;
         }
-        if (peers.stream().allMatch(one -> one.found().isCompared())) {
-            return ENDED;
+        if (peers.stream().allMatch(one -> one.result().isCompared())) {
+            return OK;
         }
-        sayings.notCompared(peers);
+        logger.logNotCompared(peers);
         return NOT_COMPARED;
     }
 
@@ -208,39 +208,39 @@ public final class WitnessCommand {
         }
     }
 
-    private static List<VerifierKey> keys(Path folder, Path data, WitnessOptions options)
-            throws WitnessOptions.Refused {
+    private static List<VerifierKey> loadKeys(Path directory, Path data, WitnessOptions options)
+            throws WitnessOptions.UsageException {
         if (options.key().isPresent()) {
-            return List.of(key(options.key().get()));
+            return List.of(parseKey(options.key().get()));
         }
-        Path file = options.keyFile().map(folder::resolve).orElse(data.resolve(KEYS));
+        Path file = options.keyFile().map(directory::resolve).orElse(data.resolve(KEYS_FILE));
         List<VerifierKey> keys = new ArrayList<>();
         if (Files.exists(file) || options.keyFile().isPresent()) {
             for (String line : read(file).lines().toList()) {
                 if (!line.isBlank() && !line.startsWith("#")) {
-                    keys.add(key(line.strip()));
+                    keys.add(parseKey(line.strip()));
                 }
             }
         }
         if (keys.isEmpty()) {
-            throw new WitnessOptions.Refused("error.keys", file);
+            throw new WitnessOptions.UsageException("error.keys", file);
         }
         return keys;
     }
 
-    private static VerifierKey key(String text) throws WitnessOptions.Refused {
+    private static VerifierKey parseKey(String text) throws WitnessOptions.UsageException {
         try {
             return VerifierKey.parse(text);
         } catch (MalformedTextException e) {
-            throw new WitnessOptions.Refused("error.key", text);
+            throw new WitnessOptions.UsageException("error.key", text);
         }
     }
 
-    private static String read(Path file) throws WitnessOptions.Refused {
+    private static String read(Path file) throws WitnessOptions.UsageException {
         try {
             return Files.readString(file);
         } catch (IOException e) {
-            throw new WitnessOptions.Refused("error.read", file, e.getClass().getSimpleName());
+            throw new WitnessOptions.UsageException("error.read", file, e.getClass().getSimpleName());
         }
     }
 }

@@ -17,7 +17,7 @@ record WitnessOptions(
         Path data,
         Optional<String> key,
         Optional<Path> keyFile,
-        Duration every,
+        Duration interval,
         List<URI> peers,
         boolean once) {
 
@@ -26,96 +26,96 @@ record WitnessOptions(
     private static final int MAX_PORT = 65_535;
 
     /** The command line is invalid. The reason is a message bundle key. */
-    static final class Refused extends Exception {
+    static final class UsageException extends Exception {
         private final String key;
         private final transient Object[] values;
 
-        Refused(String key, Object... values) {
+        UsageException(String key, Object... values) {
             super(key);
             this.key = key;
             this.values = values;
         }
 
-        String say(Words words) {
-            return words.say(key, values);
+        String describe(WitnessMessages messages) {
+            return messages.format(key, values);
         }
 
         /** Returns whether to print the usage text as well. */
-        boolean aboutOptions() {
+        boolean shouldPrintUsage() {
             return key.equals("error.option") || key.equals("error.nothing");
         }
     }
 
-    private static final class Draft {
+    private static final class Builder {
         private Optional<String> org = Optional.empty();
         private final List<URI> logs = new ArrayList<>();
         private Optional<InetSocketAddress> listen = Optional.empty();
         private Path data = DEFAULT_DATA;
         private Optional<String> key = Optional.empty();
         private Optional<Path> keyFile = Optional.empty();
-        private Duration every = Duration.ofSeconds(10);
+        private Duration interval = Duration.ofSeconds(10);
         private final List<URI> peers = new ArrayList<>();
         private boolean once;
     }
 
-    static WitnessOptions of(List<String> arguments) throws Refused {
-        Draft draft = new Draft();
+    static WitnessOptions parse(List<String> arguments) throws UsageException {
+        Builder builder = new Builder();
         Iterator<String> rest = arguments.iterator();
         while (rest.hasNext()) {
             String option = rest.next();
             if (option.equals("--once")) {
-                draft.once = true;
+                builder.once = true;
             } else {
                 if (!rest.hasNext()) {
-                    throw new Refused("error.option", option);
+                    throw new UsageException("error.option", option);
                 }
-                take(draft, option, rest.next());
+                applyOption(builder, option, rest.next());
             }
         }
-        boolean follows = !draft.logs.isEmpty();
-        if (!follows && (draft.listen.isEmpty() || draft.once || !draft.peers.isEmpty())) {
-            throw new Refused("error.nothing");
+        boolean follows = !builder.logs.isEmpty();
+        if (!follows && (builder.listen.isEmpty() || builder.once || !builder.peers.isEmpty())) {
+            throw new UsageException("error.nothing");
         }
-        String org = draft.org.orElseThrow(() -> new Refused("error.org"));
+        String org = builder.org.orElseThrow(() -> new UsageException("error.org"));
         return new WitnessOptions(
                 org,
-                List.copyOf(draft.logs),
-                draft.listen,
-                draft.data,
-                draft.key,
-                draft.keyFile,
-                draft.every,
-                List.copyOf(draft.peers),
-                draft.once);
+                List.copyOf(builder.logs),
+                builder.listen,
+                builder.data,
+                builder.key,
+                builder.keyFile,
+                builder.interval,
+                List.copyOf(builder.peers),
+                builder.once);
     }
 
-    private static void take(Draft draft, String option, String value) throws Refused {
+    private static void applyOption(Builder builder, String option, String value) throws UsageException {
         try {
             switch (option) {
-                case "--org" -> draft.org = Optional.of(value);
-                case "--log" -> follow(draft, web(value));
-                case "--listen" -> draft.listen = Optional.of(address(value));
-                case "--data" -> draft.data = Path.of(value);
-                case "--key" -> draft.key = Optional.of(value);
-                case "--key-file" -> draft.keyFile = Optional.of(Path.of(value));
-                case "--peer" -> draft.peers.add(web(value));
-                case "--every" -> draft.every = seconds(value);
-                default -> throw new Refused("error.option", option);
+                case "--org" -> builder.org = Optional.of(value);
+                case "--log" -> addLog(builder, parseUrl(value));
+                case "--listen" -> builder.listen = Optional.of(parseAddress(value));
+                case "--data" -> builder.data = Path.of(value);
+                case "--key" -> builder.key = Optional.of(value);
+                case "--key-file" -> builder.keyFile = Optional.of(Path.of(value));
+                case "--peer" -> builder.peers.add(parseUrl(value));
+                case "--every" -> builder.interval = parseSeconds(value);
+                default -> throw new UsageException("error.option", option);
             }
         } catch (IllegalArgumentException e) {
-            throw new Refused("error.option", option + " " + value);
+            throw new UsageException("error.option", option + " " + value);
         }
     }
 
     /** Adds a log; allows one main log and each shard once. */
-    private static void follow(Draft draft, URI log) {
-        if (draft.logs.stream().map(Following::shard).anyMatch(Following.shard(log)::equals)) {
+    private static void addLog(Builder builder, URI log) {
+        if (builder.logs.stream().map(RemoteLogMonitor::shard).anyMatch(RemoteLogMonitor.shard(log)::equals)) {
             throw new IllegalArgumentException(log.toString());
         }
-        draft.logs.add(log);
+        builder.logs.add(log);
     }
 
-    private static URI web(String value) {
+    private static URI parseUrl(String value) {
         URI uri = URI.create(value);
         if (uri.getHost() == null || !("http".equals(uri.getScheme()) || "https".equals(uri.getScheme()))) {
             throw new IllegalArgumentException(value);
@@ -124,7 +124,7 @@ record WitnessOptions(
     }
 
     /** Parses a listen address, defaulting to loopback. */
-    private static InetSocketAddress address(String value) {
+    private static InetSocketAddress parseAddress(String value) {
         int colon = value.lastIndexOf(':');
         int port = Integer.parseInt(value.substring(colon + 1));
         if (port < 0 || port > MAX_PORT) {
@@ -133,7 +133,7 @@ record WitnessOptions(
         return new InetSocketAddress(colon < 0 ? "127.0.0.1" : value.substring(0, colon), port);
     }
 
-    private static Duration seconds(String value) {
+    private static Duration parseSeconds(String value) {
         long seconds = Long.parseLong(value);
         if (seconds < 1) {
             throw new IllegalArgumentException(value);

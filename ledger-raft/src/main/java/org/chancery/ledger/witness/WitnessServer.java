@@ -17,14 +17,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves a witness over HTTP (C2SP tlog-witness): {@code POST /add-checkpoint}, and {@code GET} for
- * {@link PublishedFiles}, {@code /witness.vkey}, {@code /lawfulness.vkey} and {@code /status}. It has no TLS; use a
+ * {@link WitnessResources}, {@code /witness.vkey}, {@code /lawfulness.vkey} and {@code /status}. It has no TLS; use a
  * reverse proxy.
  */
 final class WitnessServer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(WitnessServer.class);
 
-    private static final int TOO_MANY = 429;
+    private static final int TOO_MANY_REQUESTS = 429;
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String SIZE = "text/x.tlog.size";
 
@@ -32,10 +32,10 @@ final class WitnessServer implements AutoCloseable {
     private final HttpServer server;
 
     /** Limits certificate requests, each of which reads the disk. A node makes up to 200 in 15 s. */
-    private final Quota certificates = new Quota(400, 50, System::nanoTime);
+    private final WitnessRateLimiter perNetworkLimiter = new WitnessRateLimiter(400, 50, System::nanoTime);
 
     /** Limits clients that use many addresses. */
-    private final Quota certificatesForAll = new Quota(2_000, 400, System::nanoTime);
+    private final WitnessRateLimiter globalLimiter = new WitnessRateLimiter(2_000, 400, System::nanoTime);
 
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
@@ -48,11 +48,11 @@ final class WitnessServer implements AutoCloseable {
 
     /** @param address port 0 lets the system choose one */
     static WitnessServer start(Witness witness, InetSocketAddress address) throws IOException {
-        WitnessServer web = new WitnessServer(witness, HttpServer.create(address, 0));
-        web.server.setExecutor(web.executor);
-        web.server.createContext("/", web::handle);
-        web.server.start();
-        return web;
+        WitnessServer instance = new WitnessServer(witness, HttpServer.create(address, 0));
+        instance.server.setExecutor(instance.executor);
+        instance.server.createContext("/", instance::handle);
+        instance.server.start();
+        return instance;
     }
 
     int port() {
@@ -76,12 +76,12 @@ final class WitnessServer implements AutoCloseable {
         boolean post = exchange.getRequestMethod().equals("POST");
         try {
             if (path.equals("/add-checkpoint")) {
-                return post ? add(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
+                return post ? addCheckpoint(exchange) : text(405, "POST a request of C2SP tlog-witness here\n");
             }
-            if (PublishedFiles.isCertificate(path)
-                    && !mayAsk(exchange.getRemoteAddress().getAddress())) {
+            if (WitnessResources.isCertificate(path)
+                    && !tryAcquire(exchange.getRemoteAddress().getAddress())) {
                 exchange.getResponseHeaders().set("Retry-After", "1");
-                return text(TOO_MANY, "too many requests; retry in a second\n");
+                return text(TOO_MANY_REQUESTS, "too many requests; retry in a second\n");
             }
             return exchange.getRequestMethod().equals("GET")
                     ? read(path).map(body -> text(200, body)).orElseGet(() -> text(404, "nothing here\n"))
@@ -92,19 +92,19 @@ final class WitnessServer implements AutoCloseable {
         }
     }
 
-    private boolean mayAsk(InetAddress caller) {
-        return certificates.take(Quota.network(caller)) && certificatesForAll.take("all");
+    private boolean tryAcquire(InetAddress caller) {
+        return perNetworkLimiter.tryAcquire(WitnessRateLimiter.network(caller)) && globalLimiter.tryAcquire("all");
     }
 
-    private Reply add(HttpExchange exchange) throws IOException {
-        byte[] request = exchange.getRequestBody().readNBytes(AddCheckpoint.MAX_BYTES + 1);
-        return switch (witness.add(request)) {
-            case Answer.Cosigned(SignedNote.Signature line) -> text(200, line.line());
-            case Answer.Conflict(long size) -> new Reply(409, SIZE, size + "\n");
-            case Answer.Refused(Answer.Reason reason)
-            when reason == Answer.Reason.SPLIT_VIEW ->
+    private Reply addCheckpoint(HttpExchange exchange) throws IOException {
+        byte[] request = exchange.getRequestBody().readNBytes(AddCheckpointRequest.MAX_BYTES + 1);
+        return switch (witness.addCheckpoint(request)) {
+            case AddCheckpointResponse.Cosigned(SignedNote.Signature line) -> text(200, line.line());
+            case AddCheckpointResponse.Conflict(long size) -> new Reply(409, SIZE, size + "\n");
+            case AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason reason)
+            when reason == AddCheckpointResponse.Reason.SPLIT_VIEW ->
                 new Reply(reason.status(), SIZE, oldSize(request) + "\n"); // this size was cosigned with another root
-            case Answer.Refused(Answer.Reason reason) -> text(reason.status(), reason.text() + "\n");
+            case AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason reason) -> text(reason.status(), reason.text() + "\n");
         };
     }
 
@@ -116,10 +116,10 @@ final class WitnessServer implements AutoCloseable {
 
     private Optional<String> read(String path) {
         return switch (path) {
-            case "/lawfulness.vkey" -> Optional.of(witness.lawfulnessKey().text() + "\n");
+            case "/lawfulness.vkey" -> Optional.of(witness.conformanceKey().text() + "\n");
             case "/witness.vkey" -> Optional.of(witness.key().text() + "\n");
             case "/status" -> Optional.of(status());
-            default -> new PublishedFiles(witness).read(path);
+            default -> new WitnessResources(witness).read(path);
         };
     }
 
@@ -156,16 +156,16 @@ final class WitnessServer implements AutoCloseable {
         return text.toString();
     }
 
-    private static String comparison(Comparisons.Standing peer) {
-        String last = peer.compared().map(at -> " last-compared " + at).orElse("");
-        return peer.failing()
+    private static String comparison(PeerComparisonTracker.Status peer) {
+        String last = peer.lastCompared().map(at -> " last-compared " + at).orElse("");
+        return peer.failingSince()
                 .map(since -> "not-compared " + peer.peer() + " since " + since + last)
                 .orElseGet(() -> agreement(peer) + last);
     }
 
     /** Reports agreement only up to the smaller of the two sizes. */
-    private static String agreement(Comparisons.Standing peer) {
-        return peer.found() instanceof PeerComparison.Found.Same(URI address, long size)
+    private static String agreement(PeerComparisonTracker.Status peer) {
+        return peer.result() instanceof SplitViewDetector.Result.Consistent(URI address, long size)
                 ? "compared " + address + " entries " + size
                 : "contradicted " + peer.peer();
     }

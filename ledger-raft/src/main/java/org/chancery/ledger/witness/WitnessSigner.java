@@ -2,7 +2,7 @@ package org.chancery.ledger.witness;
 
 import java.nio.file.Path;
 import java.time.Clock;
-import org.chancery.ledger.log.SigningKey;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.WitnessKey;
 
@@ -11,11 +11,11 @@ final class WitnessSigner {
 
     private static final String ROLE = "witness";
 
-    private final SigningKey key;
+    private final FileSigningKey key;
     private final WitnessKey publicKey;
     private final Clock clock;
 
-    private WitnessSigner(SigningKey key, Clock clock) {
+    private WitnessSigner(FileSigningKey key, Clock clock) {
         this.key = key;
         this.publicKey = new WitnessKey(key.name(), key.publicKey());
         this.clock = clock;
@@ -23,7 +23,7 @@ final class WitnessSigner {
 
     /** Loads the key from the file, creating it if missing. */
     static WitnessSigner open(Path file, String name, Clock clock) {
-        return new WitnessSigner(SigningKey.open(file, ROLE, name), clock);
+        return new WitnessSigner(FileSigningKey.open(file, ROLE, name), clock);
     }
 
     WitnessKey publicKey() {
@@ -36,6 +36,6 @@ final class WitnessSigner {
         if (seconds <= 0) {
             throw new IllegalStateException("the clock says " + clock.instant() + "; a cosignature needs a valid time");
         }
-        return publicKey.line(seconds, key.sign(WitnessKey.message(checkpoint, seconds)));
+        return publicKey.signatureLine(seconds, key.sign(WitnessKey.message(checkpoint, seconds)));
     }
 }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
@@ -23,20 +23,20 @@ final class WitnessedLog {
     private final String origin;
     private volatile List<VerifierKey> keys;
     private final WitnessSigner signer;
-    private final WitnessFiles files;
-    private volatile Optional<WitnessFiles.Kept> newest;
+    private final WitnessCheckpointStore store;
+    private volatile Optional<WitnessCheckpointStore.StoredCheckpoint> latest;
 
     /** @param keys the keys trusted for this log, all named after its origin */
-    WitnessedLog(String origin, List<VerifierKey> keys, WitnessSigner signer, WitnessFiles files) throws IOException {
+    WitnessedLog(String origin, List<VerifierKey> keys, WitnessSigner signer, WitnessCheckpointStore store) throws IOException {
         this.origin = origin;
         this.keys = List.copyOf(keys);
         this.signer = signer;
-        this.files = files;
-        this.newest = files.newest(signer.publicKey());
+        this.store = store;
+        this.latest = store.load(signer.publicKey());
     }
 
-    void signedWith(List<VerifierKey> present) {
-        keys = List.copyOf(present);
+    void setKeys(List<VerifierKey> current) {
+        keys = List.copyOf(current);
     }
 
     String origin() {
@@ -44,28 +44,28 @@ final class WitnessedLog {
     }
 
     /** The last checkpoint it cosigned. */
-    Optional<SignedNote> newest() {
-        return newest.map(WitnessFiles.Kept::note);
+    Optional<SignedNote> latest() {
+        return latest.map(WitnessCheckpointStore.StoredCheckpoint::note);
     }
 
     /** Returns the last cosigned head, or the empty head if there is none. */
-    Head head() {
-        return newest.map(WitnessFiles.Kept::head).orElse(CheckpointRules.NOTHING);
+    TreeHead head() {
+        return latest.map(WitnessCheckpointStore.StoredCheckpoint::head).orElse(CheckpointValidator.EMPTY_HEAD);
     }
 
     /** Returns a rejection reason unless a trusted log key signed the note. */
-    Optional<Answer.Reason> objection(SignedNote note) {
-        return CheckpointRules.signed(note, keys);
+    Optional<AddCheckpointResponse.Reason> checkSignature(SignedNote note) {
+        return CheckpointValidator.checkSignature(note, keys);
     }
 
     /** Lists the directories of checkpoint pairs with the same size and different roots. */
     List<Path> splitViews() {
-        return folders(WitnessFiles.Contradiction.SPLIT_VIEW);
+        return listEvidence(WitnessCheckpointStore.ForkType.SPLIT_VIEW);
     }
 
-    private List<Path> folders(WitnessFiles.Contradiction kind) {
+    private List<Path> listEvidence(WitnessCheckpointStore.ForkType kind) {
         try {
-            return files.kept(kind);
+            return store.listEvidence(kind);
         } catch (IOException e) {
             throw new LedgerException.Unavailable("The stored fork evidence of " + origin + " cannot be read", e);
         }
@@ -73,30 +73,30 @@ final class WitnessedLog {
 
     /** Lists the directories of checkpoint pairs that the log could not prove consistent. */
     List<Path> inconsistencies() {
-        return folders(WitnessFiles.Contradiction.INCONSISTENT);
+        return listEvidence(WitnessCheckpointStore.ForkType.INCONSISTENT);
     }
 
-    synchronized void keepInconsistent(SignedNote note) {
-        if (objection(note).isPresent() || newest.isEmpty()) {
+    synchronized void saveInconsistent(SignedNote note) {
+        if (checkSignature(note).isPresent() || latest.isEmpty()) {
             return;
         }
         try {
-            files.keep(WitnessFiles.Contradiction.INCONSISTENT, newest.get().note(), logOnly(note));
+            store.saveEvidence(WitnessCheckpointStore.ForkType.INCONSISTENT, latest.get().note(), withLogSignaturesOnly(note));
         } catch (IOException e) {
             throw new LedgerException.Unavailable("The witness cannot write to its directory", e);
         }
     }
 
     /** @throws LedgerException.Unavailable if the checkpoint cannot be persisted; nothing was signed */
-    synchronized Answer add(AddCheckpoint request) {
-        Optional<Answer.Reason> unsigned = objection(request.note());
+    synchronized AddCheckpointResponse add(AddCheckpointRequest request) {
+        Optional<AddCheckpointResponse.Reason> unsigned = checkSignature(request.note());
         if (unsigned.isPresent()) {
-            return new Answer.Refused(unsigned.get());
+            return new AddCheckpointResponse.Rejected(unsigned.get());
         }
         try {
-            keepIfSplit(request);
-            Optional<Answer> objection = CheckpointRules.extended(request, head());
-            return objection.isPresent() ? objection.get() : cosign(request);
+            saveIfSplitView(request);
+            Optional<AddCheckpointResponse> rejection = CheckpointValidator.checkConsistency(request, head());
+            return rejection.isPresent() ? rejection.get() : cosign(request);
         } catch (IOException e) {
             throw new LedgerException.Unavailable(
                     "The witness cannot write to its directory, so it did not sign; try again once it can", e);
@@ -104,33 +104,33 @@ final class WitnessedLog {
     }
 
     /** Stores evidence regardless of the request's old size: the log's signature on a second root is the proof. */
-    private void keepIfSplit(AddCheckpoint request) throws IOException {
-        if (newest.isPresent() && CheckpointRules.isSplit(request.head(), head())) {
+    private void saveIfSplitView(AddCheckpointRequest request) throws IOException {
+        if (latest.isPresent() && CheckpointValidator.isSplitView(request.head(), head())) {
             LOG.error(
                     "{} signed two different logs of {} entries: both checkpoints are kept as proof",
                     origin,
                     request.head().size());
-            files.keep(WitnessFiles.Contradiction.SPLIT_VIEW, newest.get().note(), logOnly(request.note()));
+            store.saveEvidence(WitnessCheckpointStore.ForkType.SPLIT_VIEW, latest.get().note(), withLogSignaturesOnly(request.note()));
         }
     }
 
-    private Answer cosign(AddCheckpoint request) throws IOException {
-        SignedNote note = logOnly(request.note());
+    private AddCheckpointResponse cosign(AddCheckpointRequest request) throws IOException {
+        SignedNote note = withLogSignaturesOnly(request.note());
         SignedNote.Signature line = signer.cosign(note);
         List<SignedNote.Signature> lines = new ArrayList<>(note.signatures());
         lines.add(line);
         SignedNote cosigned = new SignedNote(note.text(), lines);
-        files.keep(cosigned);
-        newest = Optional.of(new WitnessFiles.Kept(cosigned, request.head()));
-        return new Answer.Cosigned(line);
+        store.save(cosigned);
+        latest = Optional.of(new WitnessCheckpointStore.StoredCheckpoint(cosigned, request.head()));
+        return new AddCheckpointResponse.Cosigned(line);
     }
 
     /** Drops the signatures that this witness has not verified. */
-    private SignedNote logOnly(SignedNote note) {
+    private SignedNote withLogSignaturesOnly(SignedNote note) {
         return new SignedNote(
                 note.text(),
                 note.signatures().stream()
-                        .filter(line -> keys.stream().anyMatch(key -> key.made(line)))
+                        .filter(line -> keys.stream().anyMatch(key -> key.matches(line)))
                         .toList());
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailedSyncTest {
 
     /** Repeated because the data lost in a power failure is random. */
-    private static final int TIMES = 12;
+    private static final int REPETITIONS = 12;
 
     private static final int LEAVES = 250;
 
@@ -33,15 +33,15 @@ class FailedSyncTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"journal", "synced.tmp", "000.tmp", "journal.tmp"})
-    void whatIsSyncedLaterHoldsAllTheSame(String file) throws IOException {
+    void laterSyncIsDurableAfterAFailedOne(String file) throws IOException {
         Random random = new Random(seed);
-        for (int n = 0; n < TIMES; n++) {
-            Path folder = Files.createDirectory(temp.resolve("store-" + n));
-            FaultyDisk disk = FaultyDisk.sound();
-            fail(folder, disk, file);
-            FaultyDisk next = disk.restarted(Integer.MAX_VALUE, new FaultyDisk.Fault.NotDone());
+        for (int n = 0; n < REPETITIONS; n++) {
+            Path directory = Files.createDirectory(temp.resolve("store-" + n));
+            FaultyDisk disk = FaultyDisk.healthy();
+            runUntilSyncFails(directory, disk, file);
+            FaultyDisk next = disk.restart(Integer.MAX_VALUE, new FaultyDisk.Fault.NotDone());
             long applied;
-            try (LogStore store = open(folder, next)) {
+            try (LogStore store = open(directory, next)) {
                 for (int i = (int) store.lastApplied().index() + 1; i < LEAVES + 3; i++) {
                     append(store, i);
                 }
@@ -49,16 +49,16 @@ class FailedSyncTest {
                 applied = store.lastApplied().index();
             }
             next.losePower(random);
-            try (LogStore store = open(folder, new FileDisk(folder))) {
+            try (LogStore store = open(directory, new FileSystemDiskIo(directory))) {
                 assertThat(store.lastApplied().index()).as("seed " + seed).isEqualTo(applied);
-                store.verifyWhole();
+                store.verifyAll();
             }
         }
     }
 
     /** Syncs or finalises a tile until the sync of this file fails. */
-    private static void fail(Path folder, FaultyDisk disk, String file) {
-        try (LogStore store = open(folder, disk)) {
+    private static void runUntilSyncFails(Path directory, FaultyDisk disk, String file) {
+        try (LogStore store = open(directory, disk)) {
             for (int i = 0; i < LEAVES; i++) {
                 append(store, i);
                 if (i == LEAVES / 2) {
@@ -79,8 +79,8 @@ class FailedSyncTest {
         }
     }
 
-    private static LogStore open(Path folder, Disk disk) {
-        return LogStore.open(folder, disk, new StoreState.Sealing(1, Long.MAX_VALUE));
+    private static LogStore open(Path directory, DiskIo disk) {
+        return LogStore.open(directory, disk, new LogStoreState.FinalizationPolicy(1, Long.MAX_VALUE));
     }
 
     private static void append(LogStore store, int i) {

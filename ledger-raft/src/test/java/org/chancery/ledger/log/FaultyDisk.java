@@ -24,7 +24,7 @@ import org.chancery.ledger.LedgerException;
  * {@link #losePower} then discards data that was never fsynced: ends and middles of files, and entries of unsynced
  * directories.
  */
-public final class FaultyDisk implements Disk {
+public final class FaultyDisk implements DiskIo {
 
     /** The outcome of the step at which the disk crashes. */
     public sealed interface Fault {
@@ -37,19 +37,19 @@ public final class FaultyDisk implements Disk {
     }
 
     /** Thrown by every operation from the simulated crash onwards. */
-    static final class Dead extends IOException {
-        Dead(String step) {
+    static final class SimulatedCrashException extends IOException {
+        SimulatedCrashException(String step) {
             super("dead at " + step);
         }
     }
 
-    private final int dieAt;
+    private final int crashAt;
     private final Fault fault;
     /** Sorted, so that a seed damages the same files regardless of the temporary directory's name. */
-    private final Map<Path, Written> files = new TreeMap<>();
+    private final Map<Path, FileState> files = new TreeMap<>();
 
-    private final Set<Path> syncedFolders = new HashSet<>();
-    private final Deque<PendingName> pendingNames = new ArrayDeque<>();
+    private final Set<Path> syncedDirectories = new HashSet<>();
+    private final Deque<PendingDirectoryChange> pendingChanges = new ArrayDeque<>();
     private final List<Step> steps = new ArrayList<>();
     private Optional<String> failing = Optional.empty();
     private boolean dead;
@@ -59,24 +59,24 @@ public final class FaultyDisk implements Disk {
      *
      * @param writes whether it writes bytes and can therefore be torn
      */
-    record Step(String act, Path path, boolean writes) {
+    record Step(String operation, Path path, boolean writes) {
         String name() {
-            return act + " " + path.getFileName();
+            return operation + " " + path.getFileName();
         }
     }
 
     /** Tracks how much of a file was fsynced. */
-    private static final class Written {
+    private static final class FileState {
         private long synced;
-        private long givenUp = Long.MAX_VALUE;
+        private long failedSyncOffset = Long.MAX_VALUE;
     }
 
     /** An unsynced directory change. It is undone on the disk that loses power, possibly after a restart. */
-    private record PendingName(Path folder, Undo undo) {}
+    private record PendingDirectoryChange(Path directory, Undo undo) {}
 
     @FunctionalInterface
     private interface Undo {
-        void run(Map<Path, Written> files) throws IOException;
+        void run(Map<Path, FileState> files) throws IOException;
     }
 
     @FunctionalInterface
@@ -84,33 +84,33 @@ public final class FaultyDisk implements Disk {
         void run() throws IOException;
     }
 
-    public FaultyDisk(int dieAt, Fault fault) {
-        this.dieAt = dieAt;
+    public FaultyDisk(int crashAt, Fault fault) {
+        this.crashAt = crashAt;
         this.fault = fault;
     }
 
     /** Returns a disk that records steps and never crashes. */
-    public static FaultyDisk sound() {
+    public static FaultyDisk healthy() {
         return new FaultyDisk(Integer.MAX_VALUE, new Fault.NotDone());
     }
 
     /** Opens a store on this disk, runs the work, and kills the process, so that closing the store syncs nothing. */
-    public void runAndKill(Path folder, Consumer<LogStore> work) {
-        try (LogStore store = LogStore.open(folder, this)) {
+    public void runAndKill(Path directory, Consumer<LogStore> work) {
+        try (LogStore store = LogStore.open(directory, this)) {
             work.accept(store);
             dead = true;
         } catch (LedgerException.Unavailable e) {
-            if (!(e.getCause() instanceof Dead)) {
+            if (!(e.getCause() instanceof SimulatedCrashException)) {
                 throw e;
             }
         }
     }
 
     /** Returns the disk as the next process sees it after a kill: unsynced data is present but not durable. */
-    FaultyDisk restarted(int nextDieAt, Fault nextFault) {
-        FaultyDisk next = new FaultyDisk(nextDieAt, nextFault);
+    FaultyDisk restart(int nextCrashAt, Fault nextFault) {
+        FaultyDisk next = new FaultyDisk(nextCrashAt, nextFault);
         next.files.putAll(files);
-        next.pendingNames.addAll(pendingNames);
+        next.pendingChanges.addAll(pendingChanges);
         return next;
     }
 
@@ -131,56 +131,56 @@ public final class FaultyDisk implements Disk {
         return steps.isEmpty() ? "" : steps.getLast().name();
     }
 
-    private void step(String act, Path path, Effect effect) throws IOException {
-        Step step = new Step(act, path, act.equals("write"));
+    private void step(String operation, Path path, Effect effect) throws IOException {
+        Step step = new Step(operation, path, operation.equals("write"));
         if (dead) {
-            throw new Dead(step.name());
+            throw new SimulatedCrashException(step.name());
         }
         steps.add(step);
-        if (steps.size() == dieAt) {
+        if (steps.size() == crashAt) {
             dead = true;
             if (fault instanceof Fault.Done) {
                 effect.run();
             }
-            throw new Dead(step.name());
+            throw new SimulatedCrashException(step.name());
         }
         effect.run();
     }
 
     @Override
-    public void createFolders(Path folder) throws IOException {
-        if (syncedFolders.contains(folder)) {
+    public void createDirectories(Path directory) throws IOException {
+        if (syncedDirectories.contains(directory)) {
             return;
         }
-        if (!Files.isDirectory(folder)) {
-            createFolders(folder.getParent());
-            step("create folder", folder, () -> {
-                Files.createDirectory(folder);
-                pendingNames.push(new PendingName(folder.getParent(), known -> deleteTree(folder)));
+        if (!Files.isDirectory(directory)) {
+            createDirectories(directory.getParent());
+            step("create folder", directory, () -> {
+                Files.createDirectory(directory);
+                pendingChanges.push(new PendingDirectoryChange(directory.getParent(), known -> deleteTree(directory)));
             });
         }
-        syncFolder(folder.getParent());
-        syncedFolders.add(folder);
+        syncDirectory(directory.getParent());
+        syncedDirectories.add(directory);
     }
 
     @Override
-    public Out create(Path file) throws IOException {
+    public OutputFile create(Path file) throws IOException {
         step("create", file, () -> {
             Files.write(file, new byte[0]);
-            files.put(file, new Written());
-            pendingNames.push(new PendingName(file.getParent(), known -> Files.deleteIfExists(file)));
+            files.put(file, new FileState());
+            pendingChanges.push(new PendingDirectoryChange(file.getParent(), known -> Files.deleteIfExists(file)));
         });
         return new FaultyOut(file, files.get(file));
     }
 
     @Override
-    public Out extend(Path file) throws IOException {
+    public OutputFile openForAppend(Path file) throws IOException {
         if (!files.containsKey(file)) {
-            Written before = new Written();
+            FileState before = new FileState();
             before.synced = Files.size(file);
             files.put(file, before);
         }
-        Written written = files.get(file);
+        FileState written = files.get(file);
         return new FaultyOut(file, written);
     }
 
@@ -201,9 +201,9 @@ public final class FaultyDisk implements Disk {
         step("rename to", to, () -> {
             Optional<byte[]> replaced = Files.exists(to) ? Optional.of(Files.readAllBytes(to)) : Optional.empty();
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            Written old = files.get(to);
+            FileState old = files.get(to);
             files.put(to, files.remove(from));
-            pendingNames.push(new PendingName(to.getParent(), known -> {
+            pendingChanges.push(new PendingDirectoryChange(to.getParent(), known -> {
                 Files.deleteIfExists(to);
                 if (replaced.isPresent()) {
                     Files.write(to, replaced.get());
@@ -218,23 +218,23 @@ public final class FaultyDisk implements Disk {
     }
 
     @Override
-    public void syncFolder(Path folder) throws IOException {
-        step("sync folder", folder, () -> pendingNames.removeIf(name -> name.folder.equals(folder)));
+    public void syncDirectory(Path directory) throws IOException {
+        step("sync folder", directory, () -> pendingChanges.removeIf(name -> name.directory.equals(directory)));
     }
 
     /** Undoes a random number of the latest directory changes, and corrupts the unsynced part of every file. */
     public void losePower(Random random) throws IOException {
-        for (int lost = random.nextInt(pendingNames.size() + 1); lost > 0; lost--) {
-            pendingNames.pop().undo.run(files);
+        for (int lost = random.nextInt(pendingChanges.size() + 1); lost > 0; lost--) {
+            pendingChanges.pop().undo.run(files);
         }
-        for (Map.Entry<Path, Written> file : files.entrySet()) {
+        for (Map.Entry<Path, FileState> file : files.entrySet()) {
             if (Files.exists(file.getKey())) {
-                spoil(file.getKey(), file.getValue().synced, random);
+                corrupt(file.getKey(), file.getValue().synced, random);
             }
         }
     }
 
-    private static void spoil(Path file, long synced, Random random) throws IOException {
+    private static void corrupt(Path file, long synced, Random random) throws IOException {
         try (RandomAccessFile access = new RandomAccessFile(file.toFile(), "rw")) {
             int unsynced = (int) (access.length() - synced);
             if (unsynced <= 0) {
@@ -259,8 +259,8 @@ public final class FaultyDisk implements Disk {
         }
     }
 
-    private static void deleteTree(Path folder) throws IOException {
-        try (var inside = Files.list(folder)) {
+    private static void deleteTree(Path directory) throws IOException {
+        try (var inside = Files.list(directory)) {
             for (Path path : inside.toList()) {
                 if (Files.isDirectory(path)) {
                     deleteTree(path);
@@ -269,15 +269,15 @@ public final class FaultyDisk implements Disk {
                 }
             }
         }
-        Files.delete(folder);
+        Files.delete(directory);
     }
 
-    private final class FaultyOut implements Out {
+    private final class FaultyOut implements OutputFile {
         private final Path file;
-        private final Written written;
+        private final FileState written;
         private final FileOutputStream stream;
 
-        FaultyOut(Path file, Written written) throws IOException {
+        FaultyOut(Path file, FileState written) throws IOException {
             this.file = file;
             this.written = written;
             this.stream = new FileOutputStream(file.toFile(), true);
@@ -285,7 +285,7 @@ public final class FaultyDisk implements Disk {
 
         @Override
         public void write(byte[] bytes) throws IOException {
-            if (!dead && steps.size() + 1 == dieAt && fault instanceof Fault.Torn torn) {
+            if (!dead && steps.size() + 1 == crashAt && fault instanceof Fault.Torn torn) {
                 int kept = torn.bytes < 0 ? bytes.length + torn.bytes : torn.bytes;
                 stream.write(bytes, 0, Math.clamp(kept, 0, bytes.length));
             }
@@ -296,13 +296,13 @@ public final class FaultyDisk implements Disk {
         public void sync() throws IOException {
             if (failing.filter(file.getFileName().toString()::equals).isPresent()) {
                 failing = Optional.empty();
-                written.givenUp = Math.min(written.givenUp, written.synced);
+                written.failedSyncOffset = Math.min(written.failedSyncOffset, written.synced);
                 throw new IOException("Input/output error");
             }
             step(
                     "sync",
                     file,
-                    () -> written.synced = Math.min(stream.getChannel().size(), written.givenUp));
+                    () -> written.synced = Math.min(stream.getChannel().size(), written.failedSyncOffset));
         }
 
         @Override

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.UUID;
 import java.util.zip.CRC32C;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.LedgerException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JournalVersionTest {
 
     private static final int VERSION_AT = JournalFrame.PREFIX + 8;
-    private static final int NOW = 3;
+    private static final int CURRENT_VERSION = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private Path journal() {
-        return folder.resolve("journal");
+        return directory.resolve("journal");
     }
 
     private int version() throws IOException {
@@ -36,7 +36,7 @@ class JournalVersionTest {
     }
 
     /** Rewrites the journal header with this format version. */
-    private void make(int version) throws IOException {
+    private void setVersion(int version) throws IOException {
         byte[] bytes = Files.readAllBytes(journal());
         int length = ByteBuffer.wrap(bytes).getInt();
         bytes[VERSION_AT] = (byte) version;
@@ -47,8 +47,8 @@ class JournalVersionTest {
         Files.write(journal(), bytes);
     }
 
-    private Head filled(int leaves) {
-        try (LogStore store = LogStore.open(folder)) {
+    private TreeHead fill(int leaves) {
+        try (LogStore store = LogStore.open(directory)) {
             for (int i = 0; i < leaves; i++) {
                 append(store, i);
             }
@@ -62,13 +62,13 @@ class JournalVersionTest {
 
     /** Older releases must then reject the journal, since they would lose everything after the 256th leaf. */
     @Test
-    void anOldOneIsOpenedAndWrittenAnewBeforeAnythingFollows() throws IOException {
-        Head head = filled(200);
-        assertThat(version()).isEqualTo(NOW);
-        make(2);
+    void oldJournalIsRewrittenBeforeAppending() throws IOException {
+        TreeHead head = fill(200);
+        assertThat(version()).isEqualTo(CURRENT_VERSION);
+        setVersion(2);
         byte[] rest = Files.readAllBytes(journal());
-        try (LogStore store = LogStore.open(folder)) {
-            assertThat(version()).isEqualTo(NOW);
+        try (LogStore store = LogStore.open(directory)) {
+            assertThat(version()).isEqualTo(CURRENT_VERSION);
             assertThat(Arrays.copyOfRange(Files.readAllBytes(journal()), VERSION_AT + 1, rest.length))
                     .isEqualTo(Arrays.copyOfRange(rest, VERSION_AT + 1, rest.length));
             assertThat(store.head()).isEqualTo(head);
@@ -77,35 +77,35 @@ class JournalVersionTest {
             }
             head = store.head();
         }
-        try (LogStore store = LogStore.open(folder)) {
+        try (LogStore store = LogStore.open(directory)) {
             assertThat(store.head()).isEqualTo(head);
-            store.verifyWhole();
+            store.verifyAll();
         }
     }
 
     /** The journal predates the first finalised tile and was truncated by a crash. */
     @Test
-    void anOldOneWithATornEndIsCutAndWrittenAnew() throws IOException {
-        filled(200);
-        make(2);
-        Files.delete(folder.resolve("synced"));
+    void oldJournalWithATornEndIsTruncatedAndRewritten() throws IOException {
+        fill(200);
+        setVersion(2);
+        Files.delete(directory.resolve("synced"));
         byte[] all = Files.readAllBytes(journal());
         Files.write(journal(), Arrays.copyOf(all, all.length - 3));
-        try (LogStore store = LogStore.open(folder)) {
+        try (LogStore store = LogStore.open(directory)) {
             assertThat(store.lastApplied().index()).isEqualTo(198);
             append(store, 199);
             assertThat(Files.readAllBytes(journal())).endsWith(Arrays.copyOfRange(all, VERSION_AT + 1, all.length));
         }
-        assertThat(version()).isEqualTo(NOW);
+        assertThat(version()).isEqualTo(CURRENT_VERSION);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, NOW + 1})
-    void whatItCannotReadIsNotCalledDamagedAndNotTouched(int version) throws IOException {
-        filled(3);
-        make(version);
+    @ValueSource(ints = {1, CURRENT_VERSION + 1})
+    void unknownVersionIsNeitherReportedAsDamagedNorChanged(int version) throws IOException {
+        fill(3);
+        setVersion(version);
         byte[] before = Files.readAllBytes(journal());
-        assertThatThrownBy(() -> LogStore.open(folder))
+        assertThatThrownBy(() -> LogStore.open(directory))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("another version")
                 .hasMessageContaining("format " + version + ", this version reads 2 and 3")

@@ -13,10 +13,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Leaf;
-import org.chancery.ledger.verify.ProofVerifier;
-import org.chancery.ledger.verify.Rfc6962;
+import org.chancery.ledger.verify.MerkleProofVerifier;
+import org.chancery.ledger.verify.MerkleHasher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,11 +27,11 @@ class LogStoreConcurrencyTest {
     private static final int READERS = 3;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     @Test
     void proofsReadWhileAppendingVerify() throws InterruptedException, ExecutionException {
-        try (LogStore store = LogStore.open(folder);
+        try (LogStore store = LogStore.open(directory);
                 ExecutorService threads = Executors.newFixedThreadPool(READERS)) {
             append(store, 0);
             List<Future<Integer>> readers = new ArrayList<>();
@@ -54,16 +54,16 @@ class LogStoreConcurrencyTest {
 
     private static int readUntilFull(LogStore store, Random random) {
         int rounds = 0;
-        Head older = store.head();
+        TreeHead older = store.head();
         do {
-            Head head = store.head();
+            TreeHead head = store.head();
             long index = random.nextLong(head.size());
             Leaf leaf = store.leaf(index);
-            Hash hash = new Hash(Rfc6962.leaf(leaf.publicPart()));
+            Hash hash = new Hash(MerkleHasher.leaf(leaf.publicPart()));
             List<Hash> proof = store.inclusionProof(index, head.size());
-            assertThat(ProofVerifier.includes(index, hash, proof, head)).isTrue();
+            assertThat(MerkleProofVerifier.verifyInclusion(index, hash, proof, head)).isTrue();
             List<Hash> growth = store.consistencyProof(older.size(), head.size());
-            assertThat(ProofVerifier.consistent(older, head, growth)).isTrue();
+            assertThat(MerkleProofVerifier.verifyConsistency(older, head, growth)).isTrue();
             assertThat(store.find(leaf.id()).orElseThrow().index()).isEqualTo(index);
             older = head;
             rounds++;

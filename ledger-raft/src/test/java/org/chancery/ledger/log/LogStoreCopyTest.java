@@ -20,7 +20,7 @@ class LogStoreCopyTest {
 
     /** Copies more than two tiles, closing and reopening the store along the way. */
     @Test
-    void aCopyEqualsItsOriginalAndTellsRaftNothingUntilItIsComplete() {
+    void copyEqualsOriginalAndIsReportedToRaftOnlyWhenComplete() {
         try (LogStore original = LogStore.open(temp.resolve("original"))) {
             for (int i = 0; i < ALL; i++) {
                 append(original, i);
@@ -29,21 +29,21 @@ class LogStoreCopyTest {
             for (int i = 0; i < OWN; i++) {
                 append(copy, i);
             }
-            LogStore.Applied before = copy.lastApplied();
+            LogStore.RaftPosition before = copy.lastApplied();
             for (Leaf leaf : original.leaves(OWN, ALL)) {
                 if (leaf.index() % 50 == 0) {
                     copy.close();
                     copy = LogStore.open(temp.resolve("copy"));
                 }
-                copy.copy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart());
-                assertThat(copy.copy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()))
+                copy.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart());
+                assertThat(copy.appendCopy(leaf.id(), leaf.term(), leaf.publicPart(), leaf.privatePart()))
                         .isEqualTo(leaf.index());
                 assertThat(copy.lastApplied()).isEqualTo(before);
             }
             // Raft reapplies entries after the old position; their leaves already exist.
             append(copy, OWN);
             assertThat(copy.head()).isEqualTo(original.head());
-            copy.applied(original.lastApplied().term(), original.lastApplied().index());
+            copy.markApplied(original.lastApplied().term(), original.lastApplied().index());
             copy.close();
             try (LogStore opened = LogStore.open(temp.resolve("copy"))) {
                 assertThat(opened.lastApplied()).isEqualTo(original.lastApplied());
@@ -53,7 +53,7 @@ class LogStoreCopyTest {
                     assertThat(opened.find(opened.leaf(leaf).id()).orElseThrow().term())
                             .isEqualTo(term(leaf));
                 }
-                opened.verifyWhole();
+                opened.verifyAll();
             }
         }
     }

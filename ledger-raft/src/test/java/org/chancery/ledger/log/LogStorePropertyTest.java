@@ -8,7 +8,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
-import org.chancery.ledger.Committed;
+import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.Leaf;
 import org.chancery.testkit.TestSeed;
@@ -16,20 +16,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks random appends, duplicates, entries without a leaf, syncs and reopens against a list and {@link NaiveTree}.
- * Each reopen uses a new random finalisation policy.
+ * Checks random appends, duplicates, entries without a leaf, syncs and reopens against a list and
+ * {@link ReferenceMerkleTree}. Each reopen uses a new random finalisation policy.
  */
 class LogStorePropertyTest {
 
     private static final int STEPS = 1500;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private final Random random = new Random(TestSeed.get());
-    private final NaiveTree tree = new NaiveTree();
+    private final ReferenceMerkleTree tree = new ReferenceMerkleTree();
     private final List<Leaf> leaves = new ArrayList<>();
-    private LogStore.Applied applied = LogStore.Applied.NOTHING;
+    private LogStore.RaftPosition applied = LogStore.RaftPosition.NONE;
 
     @Test
     void agreesWithTheOracleThroughAppendsAndReopenings() {
@@ -41,7 +41,7 @@ class LogStorePropertyTest {
                     store = open();
                 }
                 case 1 -> store.sync();
-                case 2, 3 -> noLeaf(store);
+                case 2, 3 -> applyWithoutLeaf(store);
                 case 4, 5 -> repeatId(store);
                 case 6, 7 -> repeatEntry(store);
                 default -> append(store);
@@ -53,18 +53,18 @@ class LogStorePropertyTest {
             }
         }
         compareEveryLeaf(store);
-        store.verifyWhole();
+        store.verifyAll();
         store.close();
     }
 
     private LogStore open() {
-        StoreState.Sealing sealing =
-                new StoreState.Sealing(1 + random.nextInt(4), random.nextBoolean() ? Long.MAX_VALUE : 100_000);
-        return LogStore.open(folder, new FileDisk(folder), sealing);
+        LogStoreState.FinalizationPolicy finalization =
+                new LogStoreState.FinalizationPolicy(1 + random.nextInt(4), random.nextBoolean() ? Long.MAX_VALUE : 100_000);
+        return LogStore.open(directory, new FileSystemDiskIo(directory), finalization);
     }
 
     private void append(LogStore store) {
-        next();
+        advance();
         UUID id = new UUID(random.nextLong(), random.nextLong());
         byte[] publicPart = bytes(random.nextInt(300));
         byte[] privatePart = bytes(random.nextInt(400));
@@ -74,32 +74,32 @@ class LogStorePropertyTest {
         tree.add(publicPart);
     }
 
-    private void noLeaf(LogStore store) {
-        next();
-        store.applied(applied.term(), applied.index());
+    private void applyWithoutLeaf(LogStore store) {
+        advance();
+        store.markApplied(applied.term(), applied.index());
     }
 
     private void repeatId(LogStore store) {
         if (!leaves.isEmpty()) {
-            next();
-            Leaf held = leaves.get(random.nextInt(leaves.size()));
-            assertThat(store.append(held.id(), applied.term(), applied.index(), bytes(5), bytes(5)))
-                    .isEqualTo(held.index());
+            advance();
+            Leaf existing = leaves.get(random.nextInt(leaves.size()));
+            assertThat(store.append(existing.id(), applied.term(), applied.index(), bytes(5), bytes(5)))
+                    .isEqualTo(existing.index());
         }
     }
 
     private void repeatEntry(LogStore store) {
         if (!leaves.isEmpty()) {
-            Leaf held = leaves.get(random.nextInt(leaves.size()));
+            Leaf existing = leaves.get(random.nextInt(leaves.size()));
             long entry = applied.index() - random.nextInt(3);
-            assertThat(store.append(held.id(), 1, entry, held.publicPart(), held.privatePart()))
-                    .isEqualTo(held.index());
-            store.applied(1, entry);
+            assertThat(store.append(existing.id(), 1, entry, existing.publicPart(), existing.privatePart()))
+                    .isEqualTo(existing.index());
+            store.markApplied(1, entry);
         }
     }
 
-    private void next() {
-        applied = new LogStore.Applied(applied.term() + random.nextInt(2), applied.index() + 1 + random.nextInt(3));
+    private void advance() {
+        applied = new LogStore.RaftPosition(applied.term() + random.nextInt(2), applied.index() + 1 + random.nextInt(3));
     }
 
     private void compare(LogStore store) {
@@ -114,7 +114,7 @@ class LogStorePropertyTest {
         assertThat(store.inclusionProof(index, older)).isEqualTo(tree.inclusion(index, older));
         assertThat(store.consistencyProof(index, older)).isEqualTo(tree.consistency(index, older));
         Leaf leaf = leaves.get(index);
-        assertThat(store.find(leaf.id())).contains(new Committed(leaf.id(), index, leaf.term()));
+        assertThat(store.find(leaf.id())).contains(new AppendResult(leaf.id(), index, leaf.term()));
         assertThat(store.find(new UUID(random.nextLong(), 0))).isEmpty();
         assertThat(contents(store.leaf(index))).isEqualTo(contents(leaf));
     }

@@ -17,16 +17,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.chancery.ledger.Backup;
-import org.chancery.ledger.Committed;
-import org.chancery.ledger.Entry;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.LedgerBackup;
+import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.LogKeys;
-import org.chancery.ledger.PersonKeys;
-import org.chancery.ledger.QuorumConfig;
-import org.chancery.ledger.SideLedgers;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SideLedgerService;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,29 +36,29 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.FAULTS)
 class BackupIT {
 
-    private static final Backup.Wish PLAIN = new Backup.Wish(false, Optional.empty(), Optional.empty());
+    private static final LedgerBackup.RestoreOptions DEFAULT_OPTIONS = new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty());
 
     @TempDir
     Path temp;
 
-    private QuorumConfig config(String folder) {
-        return QuorumConfig.singleMachine("chancery.test/log", temp.resolve(folder));
+    private LedgerNodeConfig config(String directory) {
+        return LedgerNodeConfig.singleMachine("chancery.test/log", temp.resolve(directory));
     }
 
-    private Backup.Made make(String from, Optional<Path> personKeys) {
-        return Backup.make(config(from), temp.resolve("backup"), personKeys, "CHANCERY_ZONE=UTC\n");
+    private LedgerBackup.BackupResult createBackup(String from, Optional<Path> subjectKeys) {
+        return LedgerBackup.create(config(from), temp.resolve("backup"), subjectKeys, "CHANCERY_ZONE=UTC\n");
     }
 
     /** Waits until a signed checkpoint covers the latest entry, then creates a backup. */
-    private Backup.Made makeAll(LocalGroup group, Optional<Path> personKeys) {
+    private LedgerBackup.BackupResult backUpAllEntries(LocalVoterGroup group, Optional<Path> subjectKeys) {
         group.ledger().receipt(group.ledger().head().size() - 1);
-        Records.await("a checkpoint on the disk", () -> written(group));
-        return make("data", personKeys);
+        VoterGroupFixture.await("a checkpoint on the disk", () -> isCheckpointPersisted(group));
+        return createBackup("data", subjectKeys);
     }
 
-    private static boolean written(LocalGroup group) {
+    private static boolean isCheckpointPersisted(LocalVoterGroup group) {
         try {
-            return Files.readString(group.slot("voter-1").folder().checkpoint())
+            return Files.readString(group.slot("voter-1").directory().checkpoint())
                     .contains("\n" + group.ledger().head().root().base64() + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -66,98 +66,98 @@ class BackupIT {
     }
 
     @Test
-    void aRunningNodeIsCopiedAndTheCopyGoesOnAsThatNode() throws IOException {
-        Path keysOfPersons = temp.resolve("elsewhere/person-keys");
-        Head before;
+    void backupOfARunningNodeRestoresThatNode() throws IOException {
+        Path subjectKeysFile = temp.resolve("elsewhere/person-keys");
+        TreeHead before;
         long term;
         byte[] key;
-        byte[] sealed;
+        byte[] encrypted;
         UUID id = new UUID(0, 1);
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
             Files.writeString(temp.resolve("data/accounts.json"), "[ ]");
-            Records.appendSurely(group.ledger(), 300);
-            assertThat(makeAll(group, Optional.empty()).fresh()).isEqualTo(300);
-            Records.appendSurely(group.ledger(), 20);
-            key = Records.createSurely(group.personKeys(), "p-1");
-            Records.createSurely(group.personKeys(), "p-2");
-            Records.surely(() -> group.personKeys().erase("p-2"));
-            sealed = group.ledger().cipher().seal(id, new byte[] {1, 2, 3});
-            Backup.Made second = makeAll(group, Optional.of(keysOfPersons));
-            assertThat(second.fresh()).isEqualTo(20);
+            VoterGroupFixture.appendWithRetry(group.ledger(), 300);
+            assertThat(backUpAllEntries(group, Optional.empty()).newEntries()).isEqualTo(300);
+            VoterGroupFixture.appendWithRetry(group.ledger(), 20);
+            key = VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1");
+            VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-2");
+            VoterGroupFixture.retry(() -> group.subjectKeys().erase("p-2"));
+            encrypted = group.ledger().cipher().encrypt(id, new byte[] {1, 2, 3});
+            LedgerBackup.BackupResult second = backUpAllEntries(group, Optional.of(subjectKeysFile));
+            assertThat(second.newEntries()).isEqualTo(20);
             before = group.ledger().head();
             assertThat(second.checkpoint().head()).isEqualTo(before);
             term = group.ledger().leaf(319).term();
-            Records.appendSurely(group.ledger(), 5); // these are lost
-            Records.await("a checkpoint that tells of them", () -> written(group));
-            assertThat(rights(temp.resolve("backup"))).containsOnly("rwx------", "rw-------");
-            assertThat(holds(temp.resolve("backup"), key)).isFalse();
-            assertThat(holds(temp.resolve("elsewhere"), key)).isTrue();
+            VoterGroupFixture.appendWithRetry(group.ledger(), 5); // these are lost
+            VoterGroupFixture.await("a checkpoint that tells of them", () -> isCheckpointPersisted(group));
+            assertThat(permissions(temp.resolve("backup"))).containsOnly("rwx------", "rw-------");
+            assertThat(containsSecret(temp.resolve("backup"), key)).isFalse();
+            assertThat(containsSecret(temp.resolve("elsewhere"), key)).isTrue();
         }
-        Path kept = temp.resolve("data/voter-1/checkpoint");
-        Backup.Restored restored = Backup.restore(
+        Path latestCheckpoint = temp.resolve("data/voter-1/checkpoint");
+        LedgerBackup.RestoreResult restored = LedgerBackup.restore(
                 temp.resolve("backup"),
                 config("restored"),
-                new Backup.Wish(false, Optional.of(keysOfPersons), Optional.of(kept)));
-        assertThat(restored.lost()).hasValue(5);
-        assertThat(restored.personKeys()).isTrue();
+                new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeysFile), Optional.of(latestCheckpoint)));
+        assertThat(restored.lostEntries()).hasValue(5);
+        assertThat(restored.subjectKeys()).isTrue();
         assertThat(Files.readString(temp.resolve("restored/accounts.json"))).isEqualTo("[ ]");
         assertThat(temp.resolve("restored/settings.env")).hasContent("CHANCERY_ZONE=UTC");
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(temp.resolve("restored"))))
                 .isEqualTo("rwx------");
-        try (LocalGroup group = LocalGroup.start(config("restored"))) {
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("restored"))) {
             assertThat(group.ledger().head()).isEqualTo(before);
-            assertThat(group.ledger().cipher().open(id, sealed)).containsExactly(1, 2, 3);
-            assertThat(group.personKeys().find("p-1")).contains(key);
-            assertThat(group.personKeys().erased("p-2")).isTrue();
-            Committed next = Records.appendSurely(group.ledger());
+            assertThat(group.ledger().cipher().decrypt(id, encrypted)).containsExactly(1, 2, 3);
+            assertThat(group.subjectKeys().find("p-1")).contains(key);
+            assertThat(group.subjectKeys().isErased("p-2")).isTrue();
+            AppendResult next = VoterGroupFixture.appendWithRetry(group.ledger());
             assertThat(next.index()).isEqualTo(before.size());
             assertThat(next.term()).isGreaterThan(term);
-            Records.awaitEqualHeads(group);
+            VoterGroupFixture.awaitEqualHeads(group);
             group.stop("voter-2"); // each remaining voter has the full log
-            assertThat(Records.appendSurely(group.ledger()).index()).isEqualTo(before.size() + 1);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(before.size() + 1);
         }
     }
 
     @Test
-    void sideLedgersComeBackWithTheMainOne() {
-        Head before;
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
+    void sideLedgersAreRestoredWithTheMainLedger() {
+        TreeHead before;
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
             Ledger main = group.ledger();
-            Map<String, Object> told = Records.surely(() -> main.sides().told("readings"));
-            Entry added = Orders.entry(SideLedgers.ADDED, told);
-            Records.surely(() -> main.append(added, main.writableTerm().orElse(0L)));
-            Records.await("it is kept", () -> main.sides().ledger("readings").isPresent());
-            Ledger readings = main.sides().ledger("readings").orElseThrow();
-            Records.appendSurely(readings, 40);
+            Map<String, Object> fields = VoterGroupFixture.retry(() -> main.sideLedgers().addLedgerFields("readings"));
+            LedgerEntry added = MembershipEntryFixture.entry(SideLedgerService.ADDED, fields);
+            VoterGroupFixture.retry(() -> main.append(added, main.writableTerm().orElse(0L)));
+            VoterGroupFixture.await("it is kept", () -> main.sideLedgers().ledger("readings").isPresent());
+            Ledger readings = main.sideLedgers().ledger("readings").orElseThrow();
+            VoterGroupFixture.appendWithRetry(readings, 40);
             before = readings.head();
             Path checkpoint = temp.resolve("data/voter-1/sides/readings/checkpoint");
-            Records.await(
+            VoterGroupFixture.await(
                     "a checkpoint on the disk",
-                    () -> new String(VoterFolder.read(checkpoint).orElseThrow(), StandardCharsets.UTF_8)
+                    () -> new String(VoterDirectory.read(checkpoint).orElseThrow(), StandardCharsets.UTF_8)
                             .contains(before.root().base64()));
-            makeAll(group, Optional.empty());
+            backUpAllEntries(group, Optional.empty());
         }
-        Backup.restore(temp.resolve("backup"), config("restored"), PLAIN);
-        try (LocalGroup group = LocalGroup.start(config("restored"))) {
-            Ledger readings = group.ledger().sides().ledger("readings").orElseThrow();
+        LedgerBackup.restore(temp.resolve("backup"), config("restored"), DEFAULT_OPTIONS);
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("restored"))) {
+            Ledger readings = group.ledger().sideLedgers().ledger("readings").orElseThrow();
             assertThat(readings.head()).isEqualTo(before);
-            assertThat(Records.appendSurely(readings).index()).isEqualTo(40);
+            assertThat(VoterGroupFixture.appendWithRetry(readings).index()).isEqualTo(40);
         }
     }
 
-    private static Set<String> rights(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            Set<String> rights = new TreeSet<>();
+    private static Set<String> permissions(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            Set<String> permissions = new TreeSet<>();
             for (Path file : files.toList()) {
-                rights.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+                permissions.add(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
             }
-            return rights;
+            return permissions;
         }
     }
 
-    private static boolean holds(Path folder, byte[] secret) throws IOException {
+    private static boolean containsSecret(Path directory, byte[] secret) throws IOException {
         String wanted = new String(secret, StandardCharsets.ISO_8859_1);
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(wanted)) {
                     return true;
@@ -168,114 +168,114 @@ class BackupIT {
     }
 
     @Test
-    void whatIsNotAsTheLogSignedItIsNotRestored() throws IOException {
-        Path persons = temp.resolve("person-keys");
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
-            Records.appendSurely(group.ledger(), 3);
-            makeAll(group, Optional.of(persons));
-            Files.copy(persons, temp.resolve("older"));
-            Records.appendSurely(group.ledger()); // as an erasure does
-            makeAll(group, Optional.of(persons));
-            assertThatThrownBy(() -> make("data", Optional.of(temp.resolve("backup/person-keys"))))
+    void alteredBackupIsNotRestored() throws IOException {
+        Path subjectKeys = temp.resolve("person-keys");
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            VoterGroupFixture.appendWithRetry(group.ledger(), 3);
+            backUpAllEntries(group, Optional.of(subjectKeys));
+            Files.copy(subjectKeys, temp.resolve("older"));
+            VoterGroupFixture.appendWithRetry(group.ledger()); // as an erasure does
+            backUpAllEntries(group, Optional.of(subjectKeys));
+            assertThatThrownBy(() -> createBackup("data", Optional.of(temp.resolve("backup/person-keys"))))
                     .hasMessageContaining("must not be stored in the backup");
-            assertThatThrownBy(() -> make("data", Optional.of(temp.resolve("data/person-keys"))))
+            assertThatThrownBy(() -> createBackup("data", Optional.of(temp.resolve("data/person-keys"))))
                     .as("the next backup would take the file with it")
                     .hasMessageContaining("must not be stored in the backup");
         }
-        refused(config("data"), PLAIN, "is not empty");
-        refused(
+        assertRestoreRejected(config("data"), DEFAULT_OPTIONS, "is not empty");
+        assertRestoreRejected(
                 config("restored"),
-                new Backup.Wish(false, Optional.of(temp.resolve("older")), Optional.empty()),
+                new LedgerBackup.RestoreOptions(false, Optional.of(temp.resolve("older")), Optional.empty()),
                 "bring back erased data");
         Path manifest = temp.resolve("backup/manifest");
-        String sound = Files.readString(manifest);
-        Files.writeString(manifest, sound.replace("\n4\n", "\n2\n"));
-        refused(config("restored"), PLAIN, "not signed with the key");
-        Files.writeString(manifest, sound);
+        String intact = Files.readString(manifest);
+        Files.writeString(manifest, intact.replace("\n4\n", "\n2\n"));
+        assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "not signed with the key");
+        Files.writeString(manifest, intact);
         // Another log's entries under this one's checkpoint.
-        try (LocalGroup other = LocalGroup.start(config("other"))) {
-            Records.appendSurely(other.ledger(), 4);
-            Records.await("a checkpoint on the disk", () -> written(other));
-            Backup.make(config("other"), temp.resolve("of-other"), Optional.of(persons), "");
+        try (LocalVoterGroup other = LocalVoterGroup.start(config("other"))) {
+            VoterGroupFixture.appendWithRetry(other.ledger(), 4);
+            VoterGroupFixture.await("a checkpoint on the disk", () -> isCheckpointPersisted(other));
+            LedgerBackup.create(config("other"), temp.resolve("of-other"), Optional.of(subjectKeys), "");
         }
-        refused(config("restored"), new Backup.Wish(false, Optional.of(persons), Optional.empty()), "another log");
+        assertRestoreRejected(config("restored"), new LedgerBackup.RestoreOptions(false, Optional.of(subjectKeys), Optional.empty()), "another log");
         Files.move(temp.resolve("backup/store"), temp.resolve("store"));
         Files.move(temp.resolve("other/voter-1/store"), temp.resolve("backup/store"));
-        refused(config("restored"), PLAIN, "do not match the tree that the log signed");
+        assertRestoreRejected(config("restored"), DEFAULT_OPTIONS, "do not match the tree that the log signed");
         assertThat(temp.resolve("restored")).doesNotExist();
         assertThat(temp.resolve("restored.restoring")).doesNotExist();
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
-            assertThatThrownBy(() -> make("data", Optional.empty())).hasMessageContaining("history differs");
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            assertThatThrownBy(() -> createBackup("data", Optional.empty())).hasMessageContaining("history differs");
             assertThat(group.ledger().head().size()).isEqualTo(4);
         }
     }
 
     /** Only the latest subject key file is retained. */
     @Test
-    void keysOfPersonsServeABackupFromBeforeTheLogsKeyWasChanged() throws IOException {
-        Optional<Path> persons = Optional.of(temp.resolve("person-keys"));
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
-            Records.appendSurely(group.ledger());
-            makeAll(group, persons);
+    void subjectKeysWorkWithABackupFromBeforeALogKeyChange() throws IOException {
+        Optional<Path> subjectKeys = Optional.of(temp.resolve("person-keys"));
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            backUpAllEntries(group, subjectKeys);
         }
         Path earlier = Files.move(temp.resolve("backup"), temp.resolve("earlier"));
-        LogKeys.Officer officer = new LogKeys.Officer("clerk.test", temp.resolve("clerk.p12"));
-        Files.writeString(temp.resolve("data/officers.vkey"), LogKeys.officer(officer) + "\n");
-        LogKeys.change(config("data"), new LogKeys.Reason.Routine(), List.of(officer), Clock.systemUTC());
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
-            makeAll(group, persons);
+        LogKeyAdmin.Officer officer = new LogKeyAdmin.Officer("clerk.test", temp.resolve("clerk.p12"));
+        Files.writeString(temp.resolve("data/officers.vkey"), LogKeyAdmin.loadOrCreateOfficerKey(officer) + "\n");
+        LogKeyAdmin.rotate(config("data"), new LogKeyAdmin.Reason.Routine(), List.of(officer), Clock.systemUTC());
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            backUpAllEntries(group, subjectKeys);
         }
 
-        Backup.Restored restored =
-                Backup.restore(earlier, config("restored"), new Backup.Wish(false, persons, Optional.empty()));
+        LedgerBackup.RestoreResult restored =
+                LedgerBackup.restore(earlier, config("restored"), new LedgerBackup.RestoreOptions(false, subjectKeys, Optional.empty()));
 
-        assertThat(restored.personKeys()).isTrue();
+        assertThat(restored.subjectKeys()).isTrue();
     }
 
-    private void refused(QuorumConfig config, Backup.Wish wish, String why) {
-        assertThatThrownBy(() -> Backup.restore(temp.resolve("backup"), config, wish))
+    private void assertRestoreRejected(LedgerNodeConfig config, LedgerBackup.RestoreOptions options, String reason) {
+        assertThatThrownBy(() -> LedgerBackup.restore(temp.resolve("backup"), config, options))
                 .isInstanceOf(LedgerException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
     }
 
     @Test
-    void aNodeThatDoesNotRunIsToldOf() {
-        try (LocalGroup group = LocalGroup.start(config("data"))) {
-            Records.appendSurely(group.ledger());
+    void stoppedNodeIsReported() {
+        try (LocalVoterGroup group = LocalVoterGroup.start(config("data"))) {
+            VoterGroupFixture.appendWithRetry(group.ledger());
         }
-        assertThatThrownBy(() -> make("data", Optional.empty())).hasMessageContaining("No backup was made");
-        assertThatThrownBy(() -> make("nothing", Optional.empty())).hasMessageContaining("there is no ledger");
+        assertThatThrownBy(() -> createBackup("data", Optional.empty())).hasMessageContaining("No backup was made");
+        assertThatThrownBy(() -> createBackup("nothing", Optional.empty())).hasMessageContaining("there is no ledger");
     }
 
     @Test
-    void aClustersNodeComesBackWithoutAVoteAndGetsFromTheOthersWhatItLacks() throws IOException {
-        try (LocalNodes nodes = LocalNodes.found("chancery.test/log", temp)) {
+    void restoredClusterNodeStartsAsNonVoterAndCatchesUp() throws IOException {
+        try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/log", temp)) {
             nodes.start("voter-1", "voter-2", "voter-3");
             nodes.append(10);
-            byte[] key = Records.createSurely(nodes.get(nodes.leader()).personKeys(), "p-1");
+            byte[] key = VoterGroupFixture.createKeyWithRetry(nodes.get(nodes.leader()).subjectKeys(), "p-1");
             nodes.awaitEqualHeads();
-            Records.await(
+            VoterGroupFixture.await(
                     "its checkpoint",
-                    () -> make("voter-3", Optional.empty()).checkpoint().head().size() >= 10);
+                    () -> createBackup("voter-3", Optional.empty()).checkpoint().head().size() >= 10);
             nodes.stop("voter-3");
             nodes.append(10);
-            Files.move(nodes.folder("voter-3"), temp.resolve("lost"));
-            Backup.Restored restored = Backup.restore(temp.resolve("backup"), config("voter-3"), PLAIN);
-            assertThat(restored.ofCluster()).isTrue();
-            nodes.running().put("voter-3", LocalGroup.start(config("voter-3")));
+            Files.move(nodes.directory("voter-3"), temp.resolve("lost"));
+            LedgerBackup.RestoreResult restored = LedgerBackup.restore(temp.resolve("backup"), config("voter-3"), DEFAULT_OPTIONS);
+            assertThat(restored.clustered()).isTrue();
+            nodes.running().put("voter-3", LocalVoterGroup.start(config("voter-3")));
             nodes.awaitEqualHeads();
-            Records.await(
-                    "the keys of persons", () -> nodes.key("voter-3", "p-1").isPresent());
-            assertThat(nodes.key("voter-3", "p-1")).contains(key);
+            VoterGroupFixture.await(
+                    "the keys of persons", () -> nodes.findSubjectKey("voter-3", "p-1").isPresent());
+            assertThat(nodes.findSubjectKey("voter-3", "p-1")).contains(key);
         }
         // All other nodes are lost too.
-        Backup.restore(
-                temp.resolve("backup"), config("alone"), new Backup.Wish(true, Optional.empty(), Optional.empty()));
-        try (LocalGroup alone = LocalGroup.start(config("alone"))) {
+        LedgerBackup.restore(
+                temp.resolve("backup"), config("alone"), new LedgerBackup.RestoreOptions(true, Optional.empty(), Optional.empty()));
+        try (LocalVoterGroup alone = LocalVoterGroup.start(config("alone"))) {
             assertThat(alone.ledger().head().size()).isGreaterThanOrEqualTo(10);
-            PersonKeys persons = alone.personKeys();
-            assertThat(persons.find("p-1")).isEmpty();
-            Records.appendSurely(alone.ledger());
+            SubjectKeyStore subjectKeys = alone.subjectKeys();
+            assertThat(subjectKeys.find("p-1")).isEmpty();
+            VoterGroupFixture.appendWithRetry(alone.ledger());
         }
     }
 }

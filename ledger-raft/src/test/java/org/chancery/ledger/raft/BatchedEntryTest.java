@@ -18,7 +18,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.statemachine.TransactionContext;
-import org.chancery.ledger.Committed;
+import org.chancery.ledger.AppendResult;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.log.LogStore;
 import org.junit.jupiter.api.Test;
@@ -31,9 +31,9 @@ class BatchedEntryTest {
     private static final long INDEX = 5;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    private final LeafDelivery delivery = new LeafDelivery();
+    private final LeafDispatcher delivery = new LeafDispatcher();
     private final UUID first = UUID.randomUUID();
     private final UUID second = UUID.randomUUID();
     private final UUID last = UUID.randomUUID();
@@ -41,9 +41,9 @@ class BatchedEntryTest {
     private LedgerStateMachine machine(LogStore store) {
         return new LedgerStateMachine(
                 store,
-                NodeWatch.NONE,
+                LogObserver.NONE,
                 delivery,
-                question -> CompletableFuture.failedFuture(new IOException("nobody asks")),
+                query -> CompletableFuture.failedFuture(new IOException("nobody asks")),
                 () -> {},
                 (peer, request) -> {
                     throw new IOException("there is no peer");
@@ -53,7 +53,7 @@ class BatchedEntryTest {
                 });
     }
 
-    private static void apply(LedgerStateMachine machine, Proposal... proposals) {
+    private static void apply(LedgerStateMachine machine, EntryProposal... proposals) {
         LogEntryProto entry = LogEntryProto.newBuilder()
                 .setTerm(TERM)
                 .setIndex(INDEX)
@@ -68,45 +68,45 @@ class BatchedEntryTest {
                 .join();
     }
 
-    private static Proposal proposal(UUID id, long decidedIn) {
-        return new Proposal(decidedIn, Records.of(id));
+    private static EntryProposal proposal(UUID id, long decidedIn) {
+        return new EntryProposal(decidedIn, VoterGroupFixture.entry(id));
     }
 
     @Test
-    void eachIsJudgedByItself() throws Exception {
-        try (LogStore store = LogStore.open(folder)) {
-            AwaitedAppend good = delivery.await(first, new AtomicBoolean());
-            AwaitedAppend stale = delivery.await(second, new AtomicBoolean());
-            AwaitedAppend repeated = delivery.await(last, new AtomicBoolean());
-            store.append(last, 2, 4, Records.of(last).publicPart(), new byte[0]);
+    void eachProposalIsValidatedSeparately() throws Exception {
+        try (LogStore store = LogStore.open(directory)) {
+            PendingAppend good = delivery.register(first, new AtomicBoolean());
+            PendingAppend stale = delivery.register(second, new AtomicBoolean());
+            PendingAppend repeated = delivery.register(last, new AtomicBoolean());
+            store.append(last, 2, 4, VoterGroupFixture.entry(last).publicPart(), new byte[0]);
             apply(machine(store), proposal(first, TERM), proposal(second, TERM - 1), proposal(last, TERM));
-            assertThat(good.await(0)).isEqualTo(new Committed(first, 1, TERM));
-            assertThatThrownBy(stale::ended).isInstanceOf(LedgerException.StaleTerm.class);
-            assertThat(repeated.await(0)).isEqualTo(new Committed(last, 0, 2));
+            assertThat(good.await(0)).isEqualTo(new AppendResult(first, 1, TERM));
+            assertThatThrownBy(stale::result).isInstanceOf(LedgerException.StaleTerm.class);
+            assertThat(repeated.await(0)).isEqualTo(new AppendResult(last, 0, 2));
             assertThat(store.head().size()).isEqualTo(2);
-            assertThat(store.lastApplied()).isEqualTo(new LogStore.Applied(TERM, INDEX));
+            assertThat(store.lastApplied()).isEqualTo(new LogStore.RaftPosition(TERM, INDEX));
         }
     }
 
     /** Ratis leaks the permit of a request that is rejected just before it enters the log. */
     @Test
-    void whatNobodyWantsIsRefusedBeforeItTakesAPermit() throws Exception {
-        try (LogStore store = LogStore.open(folder)) {
-            AwaitedAppend given = delivery.await(first, new AtomicBoolean());
-            delivery.await(second, new AtomicBoolean());
-            assertThat(begun(machine(store), proposal(first, TERM), proposal(second, TERM))
+    void abandonedProposalIsRejectedBeforeTakingAPermit() throws Exception {
+        try (LogStore store = LogStore.open(directory)) {
+            PendingAppend withdrawn = delivery.register(first, new AtomicBoolean());
+            delivery.register(second, new AtomicBoolean());
+            assertThat(startTransaction(machine(store), proposal(first, TERM), proposal(second, TERM))
                             .getException())
                     .isNull();
-            given.withdraw();
-            assertThat(begun(machine(store), proposal(first, TERM), proposal(second, TERM))
+            withdrawn.withdraw();
+            assertThat(startTransaction(machine(store), proposal(first, TERM), proposal(second, TERM))
                             .getException())
-                    .isInstanceOf(Proposing.Withdrawn.class);
-            assertThat(begun(machine(store), proposal(last, TERM)).getException())
-                    .isInstanceOf(Proposing.Withdrawn.class);
+                    .isInstanceOf(ProposalBatcher.WithdrawnException.class);
+            assertThat(startTransaction(machine(store), proposal(last, TERM)).getException())
+                    .isInstanceOf(ProposalBatcher.WithdrawnException.class);
         }
     }
 
-    private static TransactionContext begun(LedgerStateMachine machine, Proposal... proposals) throws IOException {
+    private static TransactionContext startTransaction(LedgerStateMachine machine, EntryProposal... proposals) throws IOException {
         return machine.startTransaction(RaftClientRequest.newBuilder()
                 .setClientId(ClientId.randomId())
                 .setServerId(RaftPeerId.valueOf("voter-1"))
@@ -119,24 +119,24 @@ class BatchedEntryTest {
 
     /** Crashes after zero to three records. Reapplying the entry adds only the missing leaves. */
     @Test
-    void anEntryThatWasAppliedInPartIsAppliedAgain() {
+    void entryThatWasAppliedInPartIsAppliedAgain() {
         List<UUID> ids = List.of(first, second, last);
         for (int done = 0; done <= ids.size(); done++) {
-            Path store = folder.resolve("after-" + done);
-            try (LogStore died = LogStore.open(store)) {
+            Path store = directory.resolve("after-" + done);
+            try (LogStore crashed = LogStore.open(store)) {
                 ids.subList(0, done)
-                        .forEach(id -> died.copy(
+                        .forEach(id -> crashed.appendCopy(
                                 id,
                                 TERM,
-                                Records.of(id).publicPart(),
-                                Records.of(id).privatePart()));
-                assertThat(died.lastApplied().index()).isNegative();
+                                VoterGroupFixture.entry(id).publicPart(),
+                                VoterGroupFixture.entry(id).privatePart()));
+                assertThat(crashed.lastApplied().index()).isNegative();
             }
-            try (LogStore again = LogStore.open(store)) {
-                apply(machine(again), ids.stream().map(id -> proposal(id, TERM)).toArray(Proposal[]::new));
-                assertThat(again.leaves(0, 9)).extracting(leaf -> leaf.id()).containsExactlyElementsOf(ids);
-                assertThat(again.leaves(0, 9)).allMatch(leaf -> leaf.term() == TERM);
-                assertThat(again.lastApplied()).isEqualTo(new LogStore.Applied(TERM, INDEX));
+            try (LogStore reopened = LogStore.open(store)) {
+                apply(machine(reopened), ids.stream().map(id -> proposal(id, TERM)).toArray(EntryProposal[]::new));
+                assertThat(reopened.leaves(0, 9)).extracting(leaf -> leaf.id()).containsExactlyElementsOf(ids);
+                assertThat(reopened.leaves(0, 9)).allMatch(leaf -> leaf.term() == TERM);
+                assertThat(reopened.lastApplied()).isEqualTo(new LogStore.RaftPosition(TERM, INDEX));
             }
         }
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +29,7 @@ class CheckpointSignerTest {
     private static final int LEAVES = 2_000;
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private final AtomicInteger signed = new AtomicInteger();
     private final AtomicInteger failures = new AtomicInteger();
@@ -38,13 +38,13 @@ class CheckpointSignerTest {
 
     @BeforeEach
     void open() {
-        store = LogStore.open(folder.resolve("store"));
-        LogKey key = LogKey.open(folder.resolve("log.p12"), "chancery.test/main");
-        signer = new CheckpointSigner(() -> key, store, folder.resolve("checkpoint"), counting(), checkpoint -> {});
+        store = LogStore.open(directory.resolve("store"));
+        LogSigningKeys key = LogSigningKeys.open(directory.resolve("log.p12"), "chancery.test/main");
+        signer = new CheckpointSigner(() -> key, store, directory.resolve("checkpoint"), countingClock(), checkpoint -> {});
     }
 
     /** Counts signatures: each one reads the clock exactly once. */
-    private Clock counting() {
+    private Clock countingClock() {
         InstantSource source = () -> {
             signed.incrementAndGet();
             switch (failures.getAndUpdate(left -> Math.max(0, left - 1))) {
@@ -65,31 +65,31 @@ class CheckpointSignerTest {
 
     @Test
     void leavesInQuickSuccessionShareSignaturesAndEveryLeafGetsOne() {
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         for (int i = 0; i < LEAVES; i++) {
             append();
         }
-        Records.await("a checkpoint of all leaves", () -> signer.newest().head().equals(store.head()));
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+        VoterGroupFixture.await("a checkpoint of all leaves", () -> signer.latest().head().equals(store.head()));
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         assertThat(signed.get()).isLessThan(LEAVES);
         // One at startup, plus one per batch.
         assertThat(signed.get()).isBetween(2, 3 + (int) (millis / 50));
     }
 
     @Test
-    void whoWaitsForALeafGetsACheckpointThatCoversIt() {
+    void waitingForALeafReturnsACheckpointThatCoversIt() {
         append();
-        assertThat(signer.covering(1, 20_000).head()).isEqualTo(store.head());
+        assertThat(signer.awaitCovering(1, 20_000).head()).isEqualTo(store.head());
         append();
-        assertThat(signer.covering(2, 20_000).head()).isEqualTo(store.head());
-        Records.await(
+        assertThat(signer.awaitCovering(2, 20_000).head()).isEqualTo(store.head());
+        VoterGroupFixture.await(
                 "written",
-                () -> read(folder.resolve("checkpoint")).equals(signer.newest().note()));
+                () -> read(directory.resolve("checkpoint")).equals(signer.latest().note()));
     }
 
     @Test
-    void aLeafThatDoesNotComeHasNoCheckpoint() {
-        assertThatThrownBy(() -> signer.covering(1, 60))
+    void missingLeafHasNoCheckpoint() {
+        assertThatThrownBy(() -> signer.awaitCovering(1, 60))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("1 leaves");
     }
@@ -97,53 +97,53 @@ class CheckpointSignerTest {
     /** A side ledger may start while the node is still waiting for the log key. */
     @Test
     void withoutAKeyItStartsAndSignsOnceThereIsOne() {
-        AtomicReference<Optional<LogKey>> later = new AtomicReference<>(Optional.empty());
-        Supplier<LogKey> key = () -> later.get().orElseThrow(() -> new LedgerException.Unavailable("no key yet", null));
+        AtomicReference<Optional<LogSigningKeys>> later = new AtomicReference<>(Optional.empty());
+        Supplier<LogSigningKeys> key = () -> later.get().orElseThrow(() -> new LedgerException.Unavailable("no key yet", null));
         try (CheckpointSigner keyless =
-                new CheckpointSigner(key, store, folder.resolve("other"), counting(), checkpoint -> {})) {
-            assertThatThrownBy(keyless::newest)
+                new CheckpointSigner(key, store, directory.resolve("other"), countingClock(), checkpoint -> {})) {
+            assertThatThrownBy(keyless::latest)
                     .isInstanceOf(LedgerException.Unavailable.class)
                     .hasMessageContaining("is waiting for the log's key");
-            later.set(Optional.of(LogKey.open(folder.resolve("side.p12"), "chancery.test/side")));
+            later.set(Optional.of(LogSigningKeys.open(directory.resolve("side.p12"), "chancery.test/side")));
             append();
-            keyless.advanced();
-            assertThat(keyless.covering(1, 20_000).head()).isEqualTo(store.head());
+            keyless.onLeafAdded();
+            assertThat(keyless.awaitCovering(1, 20_000).head()).isEqualTo(store.head());
         }
     }
 
     @Test
-    void whatCameJustBeforeTheEndIsSigned() {
+    void lastLeavesAreSignedOnClose() {
         append();
         append();
         signer.close();
-        assertThat(signer.newest().head()).isEqualTo(store.head());
+        assertThat(signer.latest().head()).isEqualTo(store.head());
     }
 
     @Test
-    void aSignatureThatFailedIsMadeWithoutAnotherLeaf() {
+    void failedSignatureIsRetriedWithoutANewLeaf() {
         failures.set(2);
         append();
-        Records.await("signed", () -> signer.newest().head().equals(store.head()));
+        VoterGroupFixture.await("signed", () -> signer.latest().head().equals(store.head()));
         assertThat(failures.get()).isZero();
     }
 
     @Test
-    void aFullDiskKeepsNoCheckpointBackAndTheFileFollows() throws Exception {
-        Path file = folder.resolve("checkpoint");
-        Path unfinished = folder.resolve("checkpoint.new");
-        Path inTheWay = file.resolve("as-if-the-disk-were-full");
+    void fullDiskDelaysOnlyTheCheckpointFile() throws Exception {
+        Path file = directory.resolve("checkpoint");
+        Path unfinished = directory.resolve("checkpoint.new");
+        Path obstacle = file.resolve("as-if-the-disk-were-full");
         Files.delete(file);
-        Files.createDirectories(inTheWay);
+        Files.createDirectories(obstacle);
         append();
-        assertThat(signer.covering(1, 20_000).head()).isEqualTo(store.head());
-        Records.await("tried", () -> Files.exists(unfinished));
+        assertThat(signer.awaitCovering(1, 20_000).head()).isEqualTo(store.head());
+        VoterGroupFixture.await("tried", () -> Files.exists(unfinished));
         Files.setLastModifiedTime(unfinished, FileTime.fromMillis(0));
-        Records.await("tried again", () -> unfinished.toFile().lastModified() > 0);
-        Files.delete(inTheWay);
+        VoterGroupFixture.await("tried again", () -> unfinished.toFile().lastModified() > 0);
+        Files.delete(obstacle);
         Files.delete(file);
-        Records.await(
+        VoterGroupFixture.await(
                 "written",
-                () -> Files.exists(file) && read(file).equals(signer.newest().note()));
+                () -> Files.exists(file) && read(file).equals(signer.latest().note()));
         // One at startup and one for the leaf: retrying the write does not sign again.
         assertThat(signed.get()).isEqualTo(2);
     }
@@ -159,6 +159,6 @@ class CheckpointSignerTest {
     private void append() {
         long next = store.head().size();
         store.append(UUID.randomUUID(), 1, next + 1, new byte[] {'{', '}'}, new byte[] {(byte) next});
-        signer.advanced();
+        signer.onLeafAdded();
     }
 }

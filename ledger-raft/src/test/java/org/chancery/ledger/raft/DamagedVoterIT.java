@@ -27,32 +27,32 @@ class DamagedVoterIT {
 
     /** The true end of a corrupt log is unknown, so dropping it could lose acknowledged entries. */
     @Test
-    void aRottenRaftLogKeepsItsVoterOutAndIsLeftAlone() throws IOException {
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            Records.appendSurely(group.ledger(), 40);
-            Records.awaitEqualHeads(group);
+    void corruptRaftLogStopsItsVoterAndIsNotChanged() throws IOException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            VoterGroupFixture.appendWithRetry(group.ledger(), 40);
+            VoterGroupFixture.awaitEqualHeads(group);
         }
         Path segment = ledgerSegment("voter-3");
-        byte[] rotten = Files.readAllBytes(segment);
-        rotten[500] ^= 1;
-        Files.write(segment, rotten);
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            assertThat(Records.appendSurely(group.ledger()).index()).isEqualTo(40);
+        byte[] corrupted = Files.readAllBytes(segment);
+        corrupted[500] ^= 1;
+        Files.write(segment, corrupted);
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(40);
             Peer out = group.ledger().status().peers().getLast();
             assertThat(out.role()).isEqualTo(Role.UNREACHABLE);
-            assertThat(out.trouble().orElseThrow())
+            assertThat(out.failure().orElseThrow())
                     .contains(segment.getParent().getParent().toString())
                     .contains("move the directory");
-            assertThat(segment).hasBinaryContent(rotten);
+            assertThat(segment).hasBinaryContent(corrupted);
             Files.move(segment.getParent().getParent(), data.resolve("rotten"));
             group.start("voter-3");
-            Records.awaitEqualHeads(group);
+            VoterGroupFixture.awaitEqualHeads(group);
         }
     }
 
     private Path ledgerSegment(String voter) throws IOException {
-        Path current = VoterStart.log(
-                new VoterFolder(data.resolve(voter)), new Membership("chancery.test/main", List.of()).ledgerGroup());
+        Path current = VoterLauncher.logDirectory(
+                new VoterDirectory(data.resolve(voter)), new RaftMembership("chancery.test/main", List.of()).ledgerGroup());
         try (Stream<Path> files = Files.list(current)) {
             return files.filter(file -> file.getFileName().toString().startsWith("log_"))
                     .min(Comparator.naturalOrder())
@@ -61,35 +61,35 @@ class DamagedVoterIT {
     }
 
     @Test
-    void aDamagedVoterStaysOutSaysWhyAndReturnsOnceItsStoreIsMovedAway() throws IOException {
-        try (LocalGroup group = Records.start(data, 20)) {
-            Records.appendSurely(group.ledger(), 300);
+    void damagedVoterStaysOutSaysWhyAndReturnsOnceItsStoreIsMovedAway() throws IOException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
+            VoterGroupFixture.appendWithRetry(group.ledger(), 300);
         }
         damage(data.resolve("voter-2/store"));
-        try (LocalGroup group = Records.start(data, 20)) {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
             Peer damaged = group.ledger().status().peers().get(1);
             assertThat(damaged.role()).isEqualTo(Role.UNREACHABLE);
-            assertThat(damaged.trouble().orElseThrow())
+            assertThat(damaged.failure().orElseThrow())
                     .contains("voter-2")
                     .contains("at byte")
                     .contains("move the directory");
-            assertThat(Records.appendSurely(group.ledger()).index()).isEqualTo(300);
+            assertThat(VoterGroupFixture.appendWithRetry(group.ledger()).index()).isEqualTo(300);
             assertThatThrownBy(() -> group.start("voter-2")).isInstanceOf(LedgerException.DamagedStore.class);
 
             Files.move(data.resolve("voter-2/store"), data.resolve("damaged-store"));
             group.start("voter-2");
-            Records.awaitEqualHeads(group);
-            assertThat(group.ledger().status().peers().get(1).trouble()).isEmpty();
+            VoterGroupFixture.awaitEqualHeads(group);
+            assertThat(group.ledger().status().peers().get(1).failure()).isEmpty();
         }
     }
 
     @Test
-    void theEnginesVoterRefusesToStartOnADamagedStore() throws IOException {
-        try (LocalGroup group = Records.start(data, 20)) {
-            Records.appendSurely(group.ledger(), 300);
+    void enginesVoterRejectsToStartOnADamagedStore() throws IOException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 20)) {
+            VoterGroupFixture.appendWithRetry(group.ledger(), 300);
         }
         damage(data.resolve("voter-1/store"));
-        assertThatThrownBy(() -> Records.start(data, 20).close())
+        assertThatThrownBy(() -> VoterGroupFixture.start(data, 20).close())
                 .isInstanceOf(LedgerException.DamagedStore.class)
                 .hasMessageContaining("voter-1");
     }
@@ -107,19 +107,19 @@ class DamagedVoterIT {
     }
 
     @Test
-    void aVoterWhoseStoreFailsClosesItselfAndCanBeStartedAgain() {
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            Records.appendSurely(group.ledger());
+    void voterWhoseStoreFailsClosesItselfAndCanBeStartedAgain() {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            VoterGroupFixture.appendWithRetry(group.ledger());
             // Simulates a disk failure: the next leaf cannot be written.
-            group.slot("voter-3").required().voter().store().close();
-            Records.appendSurely(group.ledger());
-            Records.await("voter-3 is out, and says why", () -> {
+            group.slot("voter-3").requireRunning().voter().store().close();
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            VoterGroupFixture.await("voter-3 is out, and says why", () -> {
                 Peer third = group.ledger().status().peers().get(2);
-                return third.role() == Role.UNREACHABLE && third.trouble().isPresent();
+                return third.role() == Role.UNREACHABLE && third.failure().isPresent();
             });
             group.start("voter-3");
-            Records.appendSurely(group.ledger());
-            Records.awaitEqualHeads(group);
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            VoterGroupFixture.awaitEqualHeads(group);
         }
     }
 }

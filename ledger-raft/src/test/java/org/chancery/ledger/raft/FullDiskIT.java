@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.chancery.ledger.DiskSpace;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,27 +22,27 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskIT {
 
     private static final String ORIGIN = "chancery.test/full-disk";
-    private static final long FLOOR = 1_000;
+    private static final long MIN_FREE = 1_000;
     private static final long PLENTY = 10_000;
 
     @TempDir
     Path temp;
 
     private final Map<String, AtomicLong> free = new ConcurrentHashMap<>();
-    private LocalNodes nodes;
+    private LedgerClusterFixture nodes;
 
     @BeforeEach
     void start() {
-        nodes = LocalNodes.found(ORIGIN, temp);
-        nodes.start(this::watched, "voter-1", "voter-2", "voter-3");
+        nodes = LedgerClusterFixture.bootstrap(ORIGIN, temp);
+        nodes.start(this::configWithDiskMonitor, "voter-1", "voter-2", "voter-3");
         nodes.running()
                 .values()
-                .forEach(node -> node.ledger().members().orElseThrow().mayLead(true));
+                .forEach(node -> node.ledger().messaging().orElseThrow().setLeaderEligible(true));
     }
 
-    private QuorumConfig watched(String node) {
+    private LedgerNodeConfig configWithDiskMonitor(String node) {
         AtomicLong left = free.computeIfAbsent(node, first -> new AtomicLong(PLENTY));
-        return nodes.config(node).watching(DiskSpace.measured(left::get, FLOOR));
+        return nodes.config(node).withDiskSpace(DiskSpace.measuredBy(left::get, MIN_FREE));
     }
 
     @AfterEach
@@ -50,8 +50,8 @@ class FullDiskIT {
         nodes.close();
     }
 
-    private void agree(long size) {
-        Records.await(
+    private void awaitEqualHeads(long size) {
+        VoterGroupFixture.await(
                 "equal heads of " + size + " leaves",
                 () -> nodes.running().values().stream()
                         .allMatch(node -> node.ledger().status().head().size() == size
@@ -65,49 +65,49 @@ class FullDiskIT {
     }
 
     @Test
-    void theLeadGoesToANodeWithRoomAndASpentVoterStandsAsideAndComesBack() {
+    void leadershipMovesToANodeWithSpaceAndAFullVoterRejoinsLater() {
         String first = nodes.leader();
         nodes.append(5);
-        agree(5);
+        awaitEqualHeads(5);
 
-        free.get(first).set(FLOOR - 1);
-        Records.await(
+        free.get(first).set(MIN_FREE - 1);
+        VoterGroupFixture.await(
                 "another one leads",
                 () -> nodes.running().entrySet().stream()
                         .anyMatch(node -> !node.getKey().equals(first)
                                 && node.getValue().ledger().writableTerm().isPresent()));
         nodes.append(5);
-        agree(10); // below the minimum free space, the node still replicates
+        awaitEqualHeads(10); // below the minimum free space, the node still replicates
 
-        free.get(first).set(FLOOR / 4 - 1);
-        LocalGroup spent = nodes.get(first);
-        Records.await(
+        free.get(first).set(MIN_FREE / 4 - 1);
+        LocalVoterGroup exhausted = nodes.get(first);
+        VoterGroupFixture.await(
                 "it is suspended",
-                () -> spent.ledger().status().peers().stream()
-                        .anyMatch(peer -> peer.trouble()
-                                .filter(why -> why.contains("is suspended"))
+                () -> exhausted.ledger().status().peers().stream()
+                        .anyMatch(peer -> peer.failure()
+                                .filter(reason -> reason.contains("is suspended"))
                                 .isPresent()));
-        Records.await("its voter is stopped", () -> spent.slot(first).running().isEmpty());
-        assertThatThrownBy(() -> spent.ledger().head())
+        VoterGroupFixture.await("its voter is stopped", () -> exhausted.slot(first).running().isEmpty());
+        assertThatThrownBy(() -> exhausted.ledger().head())
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("until its disk has space");
         nodes.append(120); // triggers a snapshot, so the node cannot catch up from the Raft log
-        assertThat(spent.ledger().status().head().size()).isEqualTo(10);
+        assertThat(exhausted.ledger().status().head().size()).isEqualTo(10);
 
         free.get(first).set(PLENTY);
-        agree(130);
+        awaitEqualHeads(130);
     }
 
     /** The leader's commit gate rejects new work, but work in progress can still finish. */
     @Test
-    void whereNobodyHasRoomSomebodyStillLeads() {
-        free.values().forEach(left -> left.set(FLOOR - 1));
-        Records.await( // until then, leadership moves to any node that has not noticed yet
+    void leaderIsElectedEvenIfAllDisksAreLow() {
+        free.values().forEach(left -> left.set(MIN_FREE - 1));
+        VoterGroupFixture.await( // until then, leadership moves to any node that has not noticed yet
                 "each knows that it has no room",
                 () -> free.keySet().stream()
                         .noneMatch(
-                                node -> nodes.get(node).slot(node).questions().isReady()));
+                                node -> nodes.get(node).slot(node).rpc().isReady()));
         nodes.append(20);
-        agree(20);
+        awaitEqualHeads(20);
     }
 }

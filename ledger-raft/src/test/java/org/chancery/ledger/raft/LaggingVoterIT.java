@@ -8,10 +8,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import org.chancery.ledger.Ledger;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
@@ -26,33 +26,33 @@ class LaggingVoterIT {
     Path data;
 
     @Test
-    void itNamesNoCheckpointBeyondItsOwnStore() throws Exception {
-        QuorumConfig config = new QuorumConfig("chancery.test/main", data, List.of(0, 0, 0), Duration.ofSeconds(4), 1);
-        try (LocalGroup group = LocalGroup.start(config, RaftSettings.USUAL, Clock.systemUTC())) {
-            Records.appendSurely(group.ledger());
-            Records.awaitEqualHeads(group);
+    void reportsNoCheckpointBeyondItsOwnStore() throws Exception {
+        LedgerNodeConfig config = new LedgerNodeConfig("chancery.test/main", data, List.of(0, 0, 0), Duration.ofSeconds(4), 1);
+        try (LocalVoterGroup group = LocalVoterGroup.start(config, RaftSettings.DEFAULT, Clock.systemUTC())) {
+            VoterGroupFixture.appendWithRetry(group.ledger());
+            VoterGroupFixture.awaitEqualHeads(group);
             // Holding this lock blocks the voter's apply thread.
-            synchronized (group.slot("voter-3").delivery()) {
+            synchronized (group.slot("voter-3").dispatcher()) {
                 Ledger behind = group.ledger("voter-3");
                 long own = behind.head().size();
-                Records.appendSurely(group.ledger());
-                Records.await(
+                VoterGroupFixture.appendWithRetry(group.ledger());
+                VoterGroupFixture.await(
                         "a cosigned checkpoint of more than it has",
                         () -> group.ledger()
                                 .witnesses()
-                                .cosigned(own + 1, Duration.ZERO)
+                                .awaitCosigned(own + 1, Duration.ZERO)
                                 .isPresent());
                 assertThat(behind.head().size()).isEqualTo(own);
 
-                assertThat(behind.published().head().size()).isLessThanOrEqualTo(own);
+                assertThat(behind.publishedCheckpoint().head().size()).isLessThanOrEqualTo(own);
                 Receipt receipt = behind.receipt(0);
                 assertThat(new ReceiptVerifier(List.of(VerifierKey.parse(group.verifierKey())))
                                 .verify(receipt.text().getBytes(StandardCharsets.UTF_8)))
                         .isInstanceOfSatisfying(
-                                Verdict.Valid.class,
+                                ReceiptVerdict.Valid.class,
                                 valid -> assertThat(valid.size()).isEqualTo(own));
             }
-            Records.awaitEqualHeads(group);
+            VoterGroupFixture.awaitEqualHeads(group);
         }
     }
 }

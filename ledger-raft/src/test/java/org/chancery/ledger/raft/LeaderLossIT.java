@@ -29,39 +29,39 @@ class LeaderLossIT {
     Path data;
 
     private final Set<UUID> acknowledged = ConcurrentHashMap.newKeySet();
-    private final Set<UUID> refused = ConcurrentHashMap.newKeySet();
+    private final Set<UUID> rejected = ConcurrentHashMap.newKeySet();
     private final Set<UUID> unknown = ConcurrentHashMap.newKeySet();
     private final List<UUID> followed = Collections.synchronizedList(new ArrayList<>());
 
     @Test
-    void losingTheLeaderLeavesNoAppendWithoutAnAnswerThatHolds() throws Exception {
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            group.ledger().follow(this::follow);
+    void everyAppendGetsACorrectResultWhenTheLeaderIsLost() throws Exception {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            group.ledger().subscribe(this::follow);
             AtomicBoolean stop = new AtomicBoolean();
-            List<Thread> clients = clients(group.ledger(), 8, stop);
+            List<Thread> clients = startClients(group.ledger(), 8, stop);
             awaitAcknowledged(50);
             group.stop("voter-1");
             TimeUnit.MILLISECONDS.sleep(200);
             group.start("voter-1");
             awaitAcknowledged(acknowledged.size() + 50);
             stopClients(clients, stop);
-            settle(group);
+            appendBarrierAndVerify(group);
         }
     }
 
     @Test
-    void aQuorumLostUnnoticedMakesOutcomesUnknownAndALaterAppendSettlesThem() throws Exception {
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            group.ledger().follow(this::follow);
+    void quorumLostUnnoticedMakesOutcomesUnknownAndALaterAppendSettlesThem() throws Exception {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            group.ledger().subscribe(this::follow);
             AtomicBoolean stop = new AtomicBoolean();
-            List<Thread> clients = clients(group.ledger(), 4, stop);
+            List<Thread> clients = startClients(group.ledger(), 4, stop);
             awaitAcknowledged(20);
             // Both crash without notifying the group, so their last responses still look recent.
             Thread dying = Thread.ofPlatform()
-                    .start(() -> group.slot("voter-2").required().close());
-            group.slot("voter-3").required().close();
+                    .start(() -> group.slot("voter-2").requireRunning().close());
+            group.slot("voter-3").requireRunning().close();
             dying.join();
-            Records.await("an unknown outcome", () -> !unknown.isEmpty());
+            VoterGroupFixture.await("an unknown outcome", () -> !unknown.isEmpty());
             stopClients(clients, stop);
             assertThat(unknown).allMatch(id -> group.ledger().find(id).isEmpty());
 
@@ -69,7 +69,7 @@ class LeaderLossIT {
                 group.stop(voter);
                 group.start(voter);
             }
-            settle(group);
+            appendBarrierAndVerify(group);
             assertThat(followed).isSubsetOf(unknown);
             assertThat(unknown).allMatch(id -> group.ledger().find(id).isPresent() == followed.contains(id));
         }
@@ -78,35 +78,35 @@ class LeaderLossIT {
     @Test
     void votersThatComeAndGoUnderLoadLoseNothingAndRepeatNothing() throws Exception {
         Random random = new Random(TestSeed.get());
-        try (LocalGroup group = Records.start(data, 50)) {
-            group.ledger().follow(this::follow);
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 50)) {
+            group.ledger().subscribe(this::follow);
             AtomicBoolean stop = new AtomicBoolean();
-            List<Thread> clients = clients(group.ledger(), 4, stop);
+            List<Thread> clients = startClients(group.ledger(), 4, stop);
             awaitAcknowledged(20);
             for (int round = 0; round < Integer.getInteger("chancery.rounds", 6); round++) {
                 List<String> voters = new ArrayList<>(List.of("voter-1", "voter-2", "voter-3"));
                 Collections.shuffle(voters, random);
-                List<String> away = voters.subList(0, 1 + random.nextInt(3));
-                away.forEach(group::stop);
+                List<String> offline = voters.subList(0, 1 + random.nextInt(3));
+                offline.forEach(group::stop);
                 TimeUnit.MILLISECONDS.sleep(random.nextInt(1_500));
-                Collections.shuffle(away, random);
-                away.forEach(group::start);
+                Collections.shuffle(offline, random);
+                offline.forEach(group::start);
                 TimeUnit.MILLISECONDS.sleep(random.nextInt(2_000));
             }
             stopClients(clients, stop);
-            settle(group);
+            appendBarrierAndVerify(group);
         }
     }
 
     private void awaitAcknowledged(int count) {
-        Records.await(count + " acknowledged appends", () -> acknowledged.size() >= count);
+        VoterGroupFixture.await(count + " acknowledged appends", () -> acknowledged.size() >= count);
     }
 
     private void follow(Leaf leaf) {
         followed.add(leaf.id());
     }
 
-    private List<Thread> clients(Ledger ledger, int count, AtomicBoolean stop) {
+    private List<Thread> startClients(Ledger ledger, int count, AtomicBoolean stop) {
         List<Thread> clients = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             clients.add(Thread.ofPlatform().start(() -> {
@@ -121,12 +121,12 @@ class LeaderLossIT {
     private void appendOne(Ledger ledger) {
         UUID id = UUID.randomUUID();
         try {
-            ledger.append(Records.of(id), ledger.writableTerm().orElse(0L));
+            ledger.append(VoterGroupFixture.entry(id), ledger.writableTerm().orElse(0L));
             acknowledged.add(id);
         } catch (LedgerException.UnknownOutcome e) {
             unknown.add(id);
         } catch (LedgerException e) {
-            refused.add(id);
+            rejected.add(id);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
         }
     }
@@ -138,20 +138,20 @@ class LeaderLossIT {
         }
     }
 
-    private void settle(LocalGroup group) {
+    private void appendBarrierAndVerify(LocalVoterGroup group) {
         Ledger ledger = group.ledger();
-        UUID barrier = Records.appendSurely(ledger).id();
-        Records.awaitEqualHeads(group);
+        UUID barrier = VoterGroupFixture.appendWithRetry(ledger).id();
+        VoterGroupFixture.awaitEqualHeads(group);
         List<UUID> inLog = new ArrayList<>();
         for (long from = 0; from < ledger.head().size(); from += 1_000) {
             ledger.leaves(from, from + 1_000).forEach(leaf -> inLog.add(leaf.id()));
         }
         System.out.println("acknowledged " + acknowledged.size() + ", unknown " + unknown.size() + ", refused "
-                + refused.size() + ", followed " + followed.size() + ", leaves " + inLog.size());
+                + rejected.size() + ", followed " + followed.size() + ", leaves " + inLog.size());
         assertThat(acknowledged).isNotEmpty();
         assertThat(inLog).doesNotHaveDuplicates();
         assertThat(inLog).containsAll(acknowledged);
-        assertThat(inLog).noneMatch(refused::contains);
+        assertThat(inLog).noneMatch(rejected::contains);
         assertThat(unknown)
                 .allMatch(id -> ledger.find(id).isPresent() == inLog.contains(id), "settled by find after a barrier");
         // Each leaf was delivered exactly once, to the waiting caller or to the listener. The exception is the barrier:

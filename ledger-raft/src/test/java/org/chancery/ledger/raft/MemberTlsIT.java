@@ -43,54 +43,54 @@ class MemberTlsIT {
 
     /** Any local user account can connect to a loopback port. */
     @Test
-    void aStrangerIsNotAnswered() throws IOException {
+    void nonMemberIsRejected() throws IOException {
         Logger log = (Logger) LoggerFactory.getLogger(MemberTls.class);
-        ListAppender<ILoggingEvent> said = new ListAppender<>();
-        said.start();
-        log.addAppender(said);
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            byte[] key = Records.createSurely(group.personKeys(), "p-1");
+        ListAppender<ILoggingEvent> logEvents = new ListAppender<>();
+        logEvents.start();
+        log.addAppender(logEvents);
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            byte[] key = VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1");
             Set<X509Certificate> members = Set.of(
                     memberKey("voter-1").certificate(),
                     memberKey("voter-2").certificate(),
                     memberKey("voter-3").certificate());
-            MemberKey stranger = MemberKey.in(elsewhere.resolve("member.p12"), "voter-1");
+            MemberKey outsider = MemberKey.loadOrCreate(elsewhere.resolve("member.p12"), "voter-1");
 
-            String sought = new String(key, StandardCharsets.ISO_8859_1);
+            String expected = new String(key, StandardCharsets.ISO_8859_1);
             Parameters member = MemberTls.parameters(memberKey("voter-3"), () -> members);
-            Records.await("a member is answered", () -> answered(group, member, sought));
-            assertThatThrownBy(() -> personKeys(group, MemberTls.parameters(stranger, () -> members)))
+            VoterGroupFixture.await("a member is answered", () -> responseContains(group, member, expected));
+            assertThatThrownBy(() -> fetchSubjectKeys(group, MemberTls.parameters(outsider, () -> members)))
                     .as("with a certificate of its own making")
                     .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> personKeys(group, null)).as("without TLS").isInstanceOf(IOException.class);
-            Records.await("a member still is", () -> answered(group, member, sought));
+            assertThatThrownBy(() -> fetchSubjectKeys(group, null)).as("without TLS").isInstanceOf(IOException.class);
+            VoterGroupFixture.await("a member still is", () -> responseContains(group, member, expected));
         } finally {
-            log.detachAppender(said);
+            log.detachAppender(logEvents);
         }
-        assertThat(said.list)
+        assertThat(logEvents.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .anyMatch(line -> line.startsWith("Rejected a connection from outside this group"));
     }
 
     /** Otherwise a single compromised member could destroy the whole group. */
     @Test
-    void aMemberCannotHaveAnotherOneLeaveOrVoteOtherwise() throws IOException {
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            byte[] key = Records.createSurely(group.personKeys(), "p-1");
+    void memberCannotHaveAnotherOneLeaveOrVoteOtherwise() throws IOException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            byte[] key = VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1");
             Set<X509Certificate> members = Set.of(
                     memberKey("voter-1").certificate(),
                     memberKey("voter-2").certificate(),
                     memberKey("voter-3").certificate());
             Parameters member = MemberTls.parameters(memberKey("voter-3"), () -> members);
-            Records.await(
+            VoterGroupFixture.await(
                     "a member is answered",
-                    () -> answered(group, member, new String(key, StandardCharsets.ISO_8859_1)));
-            Membership membership = group.slot("voter-2").required().voter().membership();
-            RaftProperties patient = new RaftProperties();
-            RaftClientConfigKeys.Rpc.setRequestTimeout(patient, TimeDuration.ONE_MINUTE);
-            try (RaftClient client = client(membership, member, patient)) {
+                    () -> responseContains(group, member, new String(key, StandardCharsets.ISO_8859_1)));
+            RaftMembership membership = group.slot("voter-2").requireRunning().voter().membership();
+            RaftProperties longTimeout = new RaftProperties();
+            RaftClientConfigKeys.Rpc.setRequestTimeout(longTimeout, TimeDuration.ONE_MINUTE);
+            try (RaftClient client = client(membership, member, longTimeout)) {
                 assertThatThrownBy(() -> client.getGroupManagementApi(RaftPeerId.valueOf("voter-2"))
-                                .remove(membership.personsGroup(), true, false))
+                                .remove(membership.subjectKeyGroup(), true, false))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("PERMISSION_DENIED");
                 assertThatThrownBy(() -> client.admin()
@@ -99,9 +99,9 @@ class MemberTlsIT {
                         .hasMessageContaining("PERMISSION_DENIED");
             }
             assertThat(group.slot("voter-2")
-                            .required()
+                            .requireRunning()
                             .voter()
-                            .persons()
+                            .subjectKeyGroup()
                             .getRaftConf()
                             .getCurrentPeers())
                     .hasSize(3);
@@ -109,47 +109,47 @@ class MemberTlsIT {
     }
 
     @Test
-    void aMemberDoesNotTalkToAStrangerInAPeersPlace() throws IOException {
-        MemberKey stranger = MemberKey.in(elsewhere.resolve("member.p12"), "voter-1");
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            Records.createSurely(group.personKeys(), "p-1");
-            assertThatThrownBy(() -> personKeys(
-                            group, MemberTls.parameters(memberKey("voter-3"), () -> Set.of(stranger.certificate()))))
+    void memberRejectsAnImpostorAtAPeersAddress() throws IOException {
+        MemberKey outsider = MemberKey.loadOrCreate(elsewhere.resolve("member.p12"), "voter-1");
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), "p-1");
+            assertThatThrownBy(() -> fetchSubjectKeys(
+                            group, MemberTls.parameters(memberKey("voter-3"), () -> Set.of(outsider.certificate()))))
                     .isInstanceOf(IOException.class);
         }
     }
 
     @Test
-    void aGroupThatLostTheLogsKeyDoesNotBeginAnotherLog() throws IOException {
-        try (LocalGroup group = Records.start(data, 1_000)) {
-            Records.appendSurely(group.ledger());
+    void groupThatLostTheLogsKeyDoesNotBeginAnotherLog() throws IOException {
+        try (LocalVoterGroup group = VoterGroupFixture.start(data, 1_000)) {
+            VoterGroupFixture.appendWithRetry(group.ledger());
         }
         for (String voter : List.of("voter-1", "voter-2", "voter-3")) {
             Files.delete(data.resolve(voter).resolve("keys/log.p12"));
         }
-        assertThatThrownBy(() -> Records.start(data, 1_000).close())
+        assertThatThrownBy(() -> VoterGroupFixture.start(data, 1_000).close())
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("keys/log.p12")
                 .hasMessageContaining("backup");
     }
 
     private MemberKey memberKey(String voter) {
-        return MemberKey.in(data.resolve(voter).resolve("keys/member.p12"), voter);
+        return MemberKey.loadOrCreate(data.resolve(voter).resolve("keys/member.p12"), voter);
     }
 
-    private static boolean answered(LocalGroup group, Parameters tls, String sought) {
+    private static boolean responseContains(LocalVoterGroup group, Parameters tls, String expected) {
         try {
-            return personKeys(group, tls).contains(sought);
+            return fetchSubjectKeys(group, tls).contains(expected);
         } catch (IOException notYet) {
             return false;
         }
     }
 
     /** Requests the subject key table from voter-2, as a recovering peer would. */
-    private static String personKeys(LocalGroup group, Parameters tls) throws IOException {
+    private static String fetchSubjectKeys(LocalVoterGroup group, Parameters tls) throws IOException {
         ByteString wholeTable = ByteString.copyFrom(
-                ByteBuffer.allocate(PersonKeyCopy.REQUEST_BYTES).putLong(0, -1));
-        Membership membership = group.slot("voter-2").required().voter().membership();
+                ByteBuffer.allocate(SubjectKeyTransfer.REQUEST_BYTES).putLong(0, -1));
+        RaftMembership membership = group.slot("voter-2").requireRunning().voter().membership();
         try (RaftClient client = client(membership, tls, new RaftProperties())) {
             RaftClientReply reply =
                     client.io().sendStaleRead(Message.valueOf(wholeTable), 0, RaftPeerId.valueOf("voter-2"));
@@ -157,11 +157,11 @@ class MemberTlsIT {
         }
     }
 
-    private static RaftClient client(Membership membership, Parameters tls, RaftProperties properties) {
+    private static RaftClient client(RaftMembership membership, Parameters tls, RaftProperties properties) {
         return RaftClient.newBuilder()
                 .setProperties(properties)
                 .setParameters(tls)
-                .setRaftGroup(membership.group(membership.personsGroup(), false))
+                .setRaftGroup(membership.group(membership.subjectKeyGroup(), false))
                 .setRetryPolicy(RetryPolicies.noRetry())
                 .build();
     }

@@ -14,15 +14,15 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
-import org.chancery.ledger.Backup;
-import org.chancery.ledger.Entry;
-import org.chancery.ledger.Joining;
+import org.chancery.ledger.LedgerBackup;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.PendingJoin;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
 import org.chancery.ledger.LedgerStatus;
-import org.chancery.ledger.LogKeys;
-import org.chancery.ledger.Members;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LogKeyAdmin;
+import org.chancery.ledger.ClusterMessaging;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.testkit.Suite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,183 +33,183 @@ import org.junit.jupiter.api.io.TempDir;
 class ShardLedgersIT {
 
     private static final String ORIGIN = "chancery.test/main";
-    private static final TrialShard EAST = new TrialShard("east");
-    private static final TrialShard WEST = new TrialShard("west");
+    private static final ShardLedgerFixture EAST = new ShardLedgerFixture("east");
+    private static final ShardLedgerFixture WEST = new ShardLedgerFixture("west");
 
     @TempDir
     Path temp;
 
-    private LocalNodes nodes;
+    private LedgerClusterFixture nodes;
 
-    private QuorumConfig single(String folder) {
-        return new QuorumConfig(ORIGIN, temp.resolve(folder), List.of(0, 0, 0), Duration.ofSeconds(4), 2);
+    private LedgerNodeConfig singleMachineConfig(String directory) {
+        return new LedgerNodeConfig(ORIGIN, temp.resolve(directory), List.of(0, 0, 0), Duration.ofSeconds(4), 2);
     }
 
     @Test
-    void onOneMachineItIsSealedAndComesBackFromABackupAsAShardInALaterTerm() throws Exception {
+    void standaloneShardIsCertifiedAndRestoredInALaterTerm() throws Exception {
         long term;
-        try (LocalGroup group = LocalGroup.start(single("data"))) {
+        try (LocalVoterGroup group = LocalVoterGroup.start(singleMachineConfig("data"))) {
             Ledger main = group.ledger();
-            Entry added = EAST.added(main);
-            Records.surely(() -> main.append(added, main.writableTerm().orElse(0L)));
-            Ledger east = EAST.beside(main);
-            east.witnesses().judge(TrialShard::judge);
-            TrialShard.seal(east);
-            TrialShard.awaitWitnessed(east, group.verifierKey(), temp.resolve("data"));
+            LedgerEntry added = EAST.creationEntry(main);
+            VoterGroupFixture.retry(() -> main.append(added, main.writableTerm().orElse(0L)));
+            Ledger east = EAST.awaitLedger(main);
+            east.witnesses().startChecking(ShardLedgerFixture::createChecker);
+            ShardLedgerFixture.appendCertifiedCase(east);
+            ShardLedgerFixture.awaitWitnessed(east, group.verifierKey(), temp.resolve("data"));
             term = east.leaf(0).term();
-            assertThat(east.members()).isEmpty();
+            assertThat(east.messaging()).isEmpty();
             assertThat(temp.resolve("data/sealing.policy")).content().contains("log " + ORIGIN);
 
             group.stop("voter-1"); // persists its latest checkpoints
             assertThat(east.status().head().size()).isOne();
-            assertThatThrownBy(() -> group.ledger("voter-2").sides().toldOfShard("west"))
+            assertThatThrownBy(() -> group.ledger("voter-2").sideLedgers().addShardFields("west"))
                     .isInstanceOf(LedgerException.NoQuorum.class)
                     .hasMessageContaining("voter-1");
             group.start("voter-1");
-            BackupMaking.make(single("data"), temp.resolve("backup"), Optional.empty(), "");
+            BackupWriter.create(singleMachineConfig("data"), temp.resolve("backup"), Optional.empty(), "");
         }
-        BackupRestoring.restore(
-                temp.resolve("backup"), single("restored"), new Backup.Wish(false, Optional.empty(), Optional.empty()));
-        try (LocalGroup group = LocalGroup.start(single("restored"))) {
-            assertThat(group.ledger().sides().all().get("east").shard()).isTrue();
-            Ledger east = EAST.beside(group.ledger());
-            assertThat(Records.appendSurely(east).index()).isOne();
+        BackupRestorer.restore(
+                temp.resolve("backup"), singleMachineConfig("restored"), new LedgerBackup.RestoreOptions(false, Optional.empty(), Optional.empty()));
+        try (LocalVoterGroup group = LocalVoterGroup.start(singleMachineConfig("restored"))) {
+            assertThat(group.ledger().sideLedgers().all().get("east").shard()).isTrue();
+            Ledger east = EAST.awaitLedger(group.ledger());
+            assertThat(VoterGroupFixture.appendWithRetry(east).index()).isOne();
             assertThat(east.leaf(1).term()).isGreaterThan(term);
         }
     }
 
     @Test
     void inAClusterEachIsLedByItsOwnNodeThroughChangesOfKeysAndNodes() throws Exception {
-        try (LocalNodes founded = LocalNodes.found(ORIGIN, temp)) {
-            nodes = founded;
+        try (LedgerClusterFixture cluster = LedgerClusterFixture.bootstrap(ORIGIN, temp)) {
+            nodes = cluster;
             nodes.start("voter-1", "voter-2", "voter-3");
-            nodes.append(EAST.added(nodes.ledger("voter-1")));
-            nodes.append(WEST.added(nodes.ledger("voter-1")));
-            theLeadGoesToTheMostPreferredThatIsReady();
-            topicsAreApart();
-            keysOfPersonsAreWrittenFromEveryNode();
+            nodes.append(EAST.creationEntry(nodes.ledger("voter-1")));
+            nodes.append(WEST.creationEntry(nodes.ledger("voter-1")));
+            assertPreferredReadyNodeLeads();
+            assertTopicsAreIsolated();
+            assertEveryNodeWritesSubjectKeys();
             nodes.running()
                     .keySet()
-                    .forEach(node -> shard(EAST, node).witnesses().judge(TrialShard::judge));
-            TrialShard.seal(shard(EAST, "voter-2"));
-            aFollowersBackupHasAllThatWasAcknowledged();
-            aShardThatStandsStillIsSignedAndCosignedUnderTheNextKey();
-            aLeaderThatIsReplacedNeitherLeadsNorVotes();
-            aLogOnlyLeaderMakesWayThoughNoEngineIsReady();
+                    .forEach(node -> shard(EAST, node).witnesses().startChecking(ShardLedgerFixture::createChecker));
+            ShardLedgerFixture.appendCertifiedCase(shard(EAST, "voter-2"));
+            assertFollowerBackupIsComplete();
+            assertIdleShardIsSignedWithNewKey();
+            assertReplacedLeaderIsRemoved();
+            assertLogOnlyLeaderStepsDown();
         }
     }
 
-    private void theLeadGoesToTheMostPreferredThatIsReady() {
-        members(EAST, "voter-1").mayLead(true);
+    private void assertPreferredReadyNodeLeads() {
+        members(EAST, "voter-1").setLeaderEligible(true);
         awaitLeader(EAST, "voter-1");
         for (String node : nodes.running().keySet()) {
-            members(EAST, node).mayLead(true);
-            members(WEST, node).mayLead(true);
+            members(EAST, node).setLeaderEligible(true);
+            members(WEST, node).setLeaderEligible(true);
         }
         awaitLeader(EAST, "voter-2");
         awaitLeader(WEST, "voter-3");
-        members(WEST, "voter-3").mayLead(false);
-        members(WEST, "voter-3").handOver();
+        members(WEST, "voter-3").setLeaderEligible(false);
+        members(WEST, "voter-3").transferLeadership();
         awaitLeader(WEST, "voter-1");
     }
 
-    private void topicsAreApart() {
-        members(EAST, "voter-2").answer("who", question -> new byte[] {1});
-        members(WEST, "voter-2").answer("who", question -> new byte[] {2});
-        nodes.ledger("voter-2").members().orElseThrow().answer("who", question -> new byte[] {3});
-        assertThat(members(EAST, "voter-1").ask("voter-2", "who", new byte[0], Duration.ofSeconds(60)))
+    private void assertTopicsAreIsolated() {
+        members(EAST, "voter-2").registerHandler("who", request -> new byte[] {1});
+        members(WEST, "voter-2").registerHandler("who", request -> new byte[] {2});
+        nodes.ledger("voter-2").messaging().orElseThrow().registerHandler("who", request -> new byte[] {3});
+        assertThat(members(EAST, "voter-1").request("voter-2", "who", new byte[0], Duration.ofSeconds(60)))
                 .containsExactly(1);
     }
 
-    private void keysOfPersonsAreWrittenFromEveryNode() {
+    private void assertEveryNodeWritesSubjectKeys() {
         nodes.running().forEach((node, group) -> {
-            String person = "east/p-" + node;
-            byte[] key = Records.createSurely(group.personKeys(), person);
+            String subject = "east/p-" + node;
+            byte[] key = VoterGroupFixture.createKeyWithRetry(group.subjectKeys(), subject);
             assertThat(key).hasSize(32);
             nodes.running()
                     .values()
-                    .forEach(other -> assertThat(Records.createSurely(other.personKeys(), person))
+                    .forEach(other -> assertThat(VoterGroupFixture.createKeyWithRetry(other.subjectKeys(), subject))
                             .isEqualTo(key));
-            Records.await(
+            VoterGroupFixture.await(
                     "all to purge it",
-                    () -> Records.surely(() -> group.personKeys().erase(person)).isEmpty());
+                    () -> VoterGroupFixture.retry(() -> group.subjectKeys().erase(subject)).isEmpty());
             nodes.running()
                     .values()
-                    .forEach(other -> assertThatThrownBy(() -> Records.createSurely(other.personKeys(), person))
+                    .forEach(other -> assertThatThrownBy(() -> VoterGroupFixture.createKeyWithRetry(other.subjectKeys(), subject))
                             .hasMessageContaining("was erased"));
         });
     }
 
-    private void aFollowersBackupHasAllThatWasAcknowledged() {
-        long last = nodes.append(Records.of(UUID.randomUUID())).index();
+    private void assertFollowerBackupIsComplete() {
+        long last = nodes.append(VoterGroupFixture.entry(UUID.randomUUID())).index();
         String follower = nodes.leader().equals("voter-3") ? "voter-1" : "voter-3";
-        Backup.Made made = Backup.make(nodes.config(follower), temp.resolve("backup"), Optional.empty(), "");
-        assertThat(made.checkpoint().head().size()).isGreaterThan(last);
-        assertThat(made.leftOut()).isZero();
+        LedgerBackup.BackupResult result = LedgerBackup.create(nodes.config(follower), temp.resolve("backup"), Optional.empty(), "");
+        assertThat(result.checkpoint().head().size()).isGreaterThan(last);
+        assertThat(result.skippedEntries()).isZero();
     }
 
-    private void aShardThatStandsStillIsSignedAndCosignedUnderTheNextKey() throws Exception {
-        LogKeys.Officer officer = new LogKeys.Officer("clerk.test", temp.resolve("clerk.p12"));
-        String known = LogKeys.officer(officer) + "\n";
+    private void assertIdleShardIsSignedWithNewKey() throws Exception {
+        LogKeyAdmin.Officer officer = new LogKeyAdmin.Officer("clerk.test", temp.resolve("clerk.p12"));
+        String known = LogKeyAdmin.loadOrCreateOfficerKey(officer) + "\n";
         for (String node : nodes.running().keySet()) {
-            Files.writeString(nodes.folder(node).resolve("officers.vkey"), known);
+            Files.writeString(nodes.directory(node).resolve("officers.vkey"), known);
         }
         nodes.stop("voter-3");
         nodes.leader();
-        String next = LogKeys.change(
-                        nodes.config("voter-3"), new LogKeys.Reason.Routine(), List.of(officer), Clock.systemUTC())
+        String next = LogKeyAdmin.rotate(
+                        nodes.config("voter-3"), new LogKeyAdmin.Reason.Routine(), List.of(officer), Clock.systemUTC())
                 .key();
         nodes.start("voter-3");
-        TrialShard.awaitWitnessed(shard(EAST, "voter-2"), next, nodes.folder("voter-2"));
+        ShardLedgerFixture.awaitWitnessed(shard(EAST, "voter-2"), next, nodes.directory("voter-2"));
     }
 
-    private void aLeaderThatIsReplacedNeitherLeadsNorVotes() {
+    private void assertReplacedLeaderIsRemoved() {
         awaitLeader(EAST, "voter-2");
-        Joining joining = nodes.join("voter-4");
-        nodes.append(Orders.entry(Orders.signed(
-                members(EAST, "voter-1").roster(),
-                members(EAST, "voter-3").roster(),
+        PendingJoin joining = nodes.join("voter-4");
+        nodes.append(MembershipEntryFixture.entry(MembershipEntryFixture.approvedChange(
+                members(EAST, "voter-1").membership(),
+                members(EAST, "voter-3").membership(),
                 joining.change(),
                 "remove voter-2")));
         assertThat(joining.await(Duration.ofSeconds(60))).isTrue();
         nodes.start("voter-4");
         awaitLeader(EAST, "voter-1");
         RaftServer.Division east =
-                nodes.get("voter-1").slot("voter-1").required("east").division();
-        Records.await(
+                nodes.get("voter-1").slot("voter-1").requireReplica("east").division();
+        VoterGroupFixture.await(
                 "the successor to vote in its place",
                 () -> east.getRaftConf().getAllPeers().stream()
                         .map(peer -> peer.getId().toString())
                         .collect(Collectors.toSet())
                         .equals(Set.of("voter-1", "voter-3", "voter-4")));
-        members(EAST, "voter-4").mayLead(true);
+        members(EAST, "voter-4").setLeaderEligible(true);
         awaitLeader(EAST, "voter-4");
-        assertThat(Records.appendSurely(shard(EAST, "voter-4")).index()).isOne();
+        assertThat(VoterGroupFixture.appendWithRetry(shard(EAST, "voter-4")).index()).isOne();
     }
 
-    private void aLogOnlyLeaderMakesWayThoughNoEngineIsReady() {
+    private void assertLogOnlyLeaderStepsDown() {
         List.of("voter-1", "voter-3", "voter-4")
-                .forEach(node -> members(EAST, node).mayLead(false));
+                .forEach(node -> members(EAST, node).setLeaderEligible(false));
         nodes.stop("voter-2");
-        nodes.append(Orders.entry(Orders.signed(
-                members(EAST, "voter-1").roster(), members(EAST, "voter-3").roster(), "role voter-4 log-only")));
-        Records.await(
+        nodes.append(MembershipEntryFixture.entry(MembershipEntryFixture.approvedChange(
+                members(EAST, "voter-1").membership(), members(EAST, "voter-3").membership(), "role voter-4 log-only")));
+        VoterGroupFixture.await(
                 "a node with a database to lead",
                 () -> Stream.of("voter-1", "voter-3")
                         .anyMatch(node -> shard(EAST, node).writableTerm().isPresent()));
     }
 
-    private Ledger shard(TrialShard shard, String node) {
-        return shard.beside(nodes.ledger(node));
+    private Ledger shard(ShardLedgerFixture shard, String node) {
+        return shard.awaitLedger(nodes.ledger(node));
     }
 
-    private Members members(TrialShard shard, String node) {
-        return shard(shard, node).members().orElseThrow();
+    private ClusterMessaging members(ShardLedgerFixture shard, String node) {
+        return shard(shard, node).messaging().orElseThrow();
     }
 
     /** Waits until the node can append and voter-1 reports it as the leader. */
-    private void awaitLeader(TrialShard shard, String node) {
-        Records.await(node + " to lead " + shard.name(), () -> {
+    private void awaitLeader(ShardLedgerFixture shard, String node) {
+        VoterGroupFixture.await(node + " to lead " + shard.name(), () -> {
             LedgerStatus seen = shard(shard, "voter-1").status();
             return shard(shard, node).writableTerm().isPresent()
                     && members(shard, "voter-1").leader().equals(Optional.of(node))

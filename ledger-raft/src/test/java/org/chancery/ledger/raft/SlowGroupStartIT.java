@@ -36,26 +36,26 @@ class SlowGroupStartIT {
     @Test
     void nodeBecomesVoterAfterSnapshotNotificationsArriveBeforeItsLogIsOpen() throws IOException {
         AtomicInteger heartbeats = countHeartbeatsTo("voter-3");
-        try (LocalNodes nodes = LocalNodes.found("chancery.test/slow-start", temp)) {
+        try (LedgerClusterFixture nodes = LedgerClusterFixture.bootstrap("chancery.test/slow-start", temp)) {
             nodes.start("voter-1", "voter-2", "voter-3");
             List<String> founders = List.of("voter-1", "voter-2");
             for (String id : founders) {
-                Voter founder = voter(nodes, id);
+                RaftVoter founder = voter(nodes, id);
                 RaftGroup peers = RaftGroup.valueOf(group, founder.membership().peers(founders));
-                founder.join(new Voter.Part("side", peers, new BaseStateMachine()));
+                founder.join(new RaftVoter.GroupSpec("side", peers, new BaseStateMachine()));
             }
 
             // Ratis opens the log after initialize(). The leader sends one heartbeat after each notification.
-            Voter newcomer = voter(nodes, "voter-3");
-            newcomer.join(new Voter.Part("side", RaftGroup.valueOf(group), new BaseStateMachine() {
+            RaftVoter newcomer = voter(nodes, "voter-3");
+            newcomer.join(new RaftVoter.GroupSpec("side", RaftGroup.valueOf(group), new BaseStateMachine() {
                 @Override
                 public void initialize(RaftServer server, RaftGroupId id, RaftStorage storage) throws IOException {
                     super.initialize(server, id, storage);
-                    Records.await("three snapshot notifications", () -> heartbeats.get() >= 3);
+                    VoterGroupFixture.await("three snapshot notifications", () -> heartbeats.get() >= 3);
                 }
             }));
 
-            Records.await(
+            VoterGroupFixture.await(
                     "voter-3 to become a voter",
                     () -> newcomer.division(group)
                                     .getRaftConf()
@@ -80,7 +80,7 @@ class SlowGroupStartIT {
         return count;
     }
 
-    private static Voter voter(LocalNodes nodes, String id) {
-        return nodes.get(id).slot(id).required().voter();
+    private static RaftVoter voter(LedgerClusterFixture nodes, String id) {
+        return nodes.get(id).slot(id).requireRunning().voter();
     }
 }

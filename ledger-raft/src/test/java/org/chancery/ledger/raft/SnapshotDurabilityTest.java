@@ -35,13 +35,13 @@ class SnapshotDurabilityTest {
     private final Random random = new Random(TestSeed.get());
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private LogStore leader;
 
     @BeforeEach
     void openLeader() {
-        leader = LogStore.open(folder.resolve("leader"));
+        leader = LogStore.open(directory.resolve("leader"));
         appendLeaves(leader);
     }
 
@@ -82,8 +82,8 @@ class SnapshotDurabilityTest {
     private void assertSnapshotSurvivesPowerLoss(Function<LogStore, LedgerStateMachine> createSnapshot)
             throws IOException {
         for (int i = 0; i < POWER_LOSSES; i++) {
-            Path voter = Files.createDirectory(folder.resolve("voter-" + i));
-            FaultyDisk disk = FaultyDisk.sound();
+            Path voter = Files.createDirectory(directory.resolve("voter-" + i));
+            FaultyDisk disk = FaultyDisk.healthy();
             disk.runAndKill(
                     voter,
                     store -> assertThat(createSnapshot
@@ -94,25 +94,25 @@ class SnapshotDurabilityTest {
             disk.losePower(random);
             try (LogStore recovered = LogStore.open(voter)) {
                 assertThat(recovered.head()).isEqualTo(leader.head());
-                assertThat(recovered.lastApplied()).isEqualTo(new LogStore.Applied(TERM, LEAVES));
+                assertThat(recovered.lastApplied()).isEqualTo(new LogStore.RaftPosition(TERM, LEAVES));
             }
         }
     }
 
     private static void appendLeaves(LogStore store) {
         for (int index = 1; index <= LEAVES; index++) {
-            store.append(TERM, index, List.of(Records.of(new UUID(7, index))));
+            store.append(TERM, index, List.of(VoterGroupFixture.entry(new UUID(7, index))));
         }
     }
 
     private LedgerStateMachine machine(LogStore store) {
         return new LedgerStateMachine(
                 store,
-                NodeWatch.NONE,
-                new LeafDelivery(),
-                question -> CompletableFuture.failedFuture(new IOException("no query is expected")),
+                LogObserver.NONE,
+                new LeafDispatcher(),
+                query -> CompletableFuture.failedFuture(new IOException("no query is expected")),
                 () -> {},
-                (peer, request) -> LeafCopy.answer(request, leader, new Object()),
+                (peer, request) -> LeafTransfer.handle(request, leader, new Object()),
                 failure -> {
                     throw failure;
                 });

@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.chancery.ledger.Entry;
+import org.chancery.ledger.LedgerEntry;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.VerifiableLedgerContractTest;
 import org.chancery.ledger.verify.MalformedTextException;
 import org.chancery.ledger.verify.VerifierKey;
@@ -23,11 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @KeepInFastTier("the real ledger keeps the contract that the in-memory ledgers are tested against")
 class VoterLedgerContractIT extends VerifiableLedgerContractTest {
 
-    private static LocalGroup group;
+    private static LocalVoterGroup group;
 
     @BeforeAll
     static void start(@TempDir Path data) {
-        group = LocalGroup.start(new QuorumConfig("chancery.test/main", data, List.of(0), Duration.ofMinutes(1), 0));
+        group = LocalVoterGroup.start(new LedgerNodeConfig("chancery.test/main", data, List.of(0), Duration.ofMinutes(1), 0));
     }
 
     @AfterAll
@@ -37,7 +37,7 @@ class VoterLedgerContractIT extends VerifiableLedgerContractTest {
 
     @BeforeEach
     void awaitLeader() {
-        Records.awaitTerm(ledger());
+        VoterGroupFixture.awaitTerm(ledger());
     }
 
     @Override
@@ -51,16 +51,16 @@ class VoterLedgerContractIT extends VerifiableLedgerContractTest {
     }
 
     @Override
-    protected void commitElsewhere(Entry entry) throws IOException {
+    protected void commitElsewhere(LedgerEntry entry) throws IOException {
         VoterSlot slot = group.slot("voter-1");
         // A leader proposes only entries that a caller requested, so simulate a caller that timed out.
-        slot.delivery()
-                .await(entry.id(), new AtomicBoolean())
-                .refuse(new LedgerException.UnknownOutcome(entry.id(), null));
-        Voter voter = slot.required().voter();
+        slot.dispatcher()
+                .register(entry.id(), new AtomicBoolean())
+                .fail(new LedgerException.UnknownOutcome(entry.id(), null));
+        RaftVoter voter = slot.requireRunning().voter();
         voter.submit(
                         voter.membership().ledgerGroup(),
-                        new Proposal(term(), entry).encode(),
+                        new EntryProposal(term(), entry).encode(),
                         RaftClientRequest.writeRequestType())
                 .join();
     }

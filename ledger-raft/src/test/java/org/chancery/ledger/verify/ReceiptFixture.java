@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Head;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.log.Receipts;
+import org.chancery.ledger.log.ReceiptFactory;
 
 /** A log of up to a few hundred records, with its key, that issues real receipts. */
 final class ReceiptFixture implements AutoCloseable {
@@ -17,12 +17,12 @@ final class ReceiptFixture implements AutoCloseable {
     static final String ORIGIN = "chancery.example/main";
     static final Instant SIGNED = Instant.parse("2026-11-24T01:02:03.456Z");
 
-    final LogKey key;
+    final LogSigningKeys key;
     final LogStore store;
 
-    ReceiptFixture(Path folder, int records) {
-        key = LogKey.open(folder.resolve("log.p12"), ORIGIN);
-        store = LogStore.open(folder.resolve("store"));
+    ReceiptFixture(Path directory, int records) {
+        key = LogSigningKeys.open(directory.resolve("log.p12"), ORIGIN);
+        store = LogStore.open(directory.resolve("store"));
         for (int i = 0; i < records; i++) {
             byte[] record = record(i).getBytes(StandardCharsets.UTF_8);
             store.append(new UUID(7, i), 3, i, record, new byte[] {1, 2, 3});
@@ -34,7 +34,7 @@ final class ReceiptFixture implements AutoCloseable {
     }
 
     Checkpoint checkpoint(long size) {
-        return key.sign(new Head(size, store.root(size)), SIGNED);
+        return key.sign(new TreeHead(size, store.root(size)), SIGNED);
     }
 
     /** Returns the record's receipt under the latest checkpoint. */
@@ -43,7 +43,7 @@ final class ReceiptFixture implements AutoCloseable {
     }
 
     byte[] receipt(long index, Checkpoint checkpoint) {
-        return Receipts.of(store, index, checkpoint).text().getBytes(StandardCharsets.UTF_8);
+        return ReceiptFactory.of(store, index, checkpoint).text().getBytes(StandardCharsets.UTF_8);
     }
 
     ReceiptVerifier verifier() {

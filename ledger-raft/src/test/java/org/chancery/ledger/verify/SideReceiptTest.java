@@ -12,12 +12,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
-import org.chancery.ledger.Anchor;
+import org.chancery.ledger.SideLedgerAnchor;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Receipt;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.log.Receipts;
+import org.chancery.ledger.log.ReceiptFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,17 +32,17 @@ class SideReceiptTest {
     private static final int ANCHORED = 90;
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
     private ReceiptFixture main;
     private LogStore side;
-    private Anchor early;
-    private Anchor late;
+    private SideLedgerAnchor early;
+    private SideLedgerAnchor late;
 
     @BeforeEach
-    void makeLogs() {
-        main = new ReceiptFixture(folder, 5);
-        side = LogStore.open(folder.resolve("side"));
+    void createLogs() {
+        main = new ReceiptFixture(directory, 5);
+        side = LogStore.open(directory.resolve("side"));
         for (int i = 0; i < RECORDS; i++) {
             side.append(new UUID(9, i), 3, i, record(i).getBytes(StandardCharsets.UTF_8), new byte[0]);
         }
@@ -60,35 +60,35 @@ class SideReceiptTest {
         return "{\"meter\":\"m-" + i % 7 + "\",\"value\":" + i + "}";
     }
 
-    private Anchor anchor(String log, long size) {
-        return new Anchor(log, new Head(size, side.root(size)), List.of());
+    private SideLedgerAnchor anchor(String log, long size) {
+        return new SideLedgerAnchor(log, new TreeHead(size, side.root(size)), List.of());
     }
 
     /** Records the anchor in the main ledger and returns that entry's receipt. */
-    private Receipt anchored(Anchor anchor) {
+    private Receipt appendAnchor(SideLedgerAnchor anchor) {
         long index = main.store.size();
-        String checkpoint = anchor.told().get("checkpoint").toString().replace("\n", "\\n");
+        String checkpoint = anchor.toFields().get("checkpoint").toString().replace("\n", "\\n");
         String record = "{\"transitions\":[{\"checkpoint\":\"" + checkpoint
                 + "\",\"proof\":[],\"type\":\"anchored\"}],\"v\":3}";
         main.store.append(new UUID(8, index), 3, index, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
-        return Receipts.of(main.store, index, main.checkpoint(index + 1));
+        return ReceiptFactory.of(main.store, index, main.checkpoint(index + 1));
     }
 
-    private Verdict verdict(String text) {
+    private ReceiptVerdict verify(String text) {
         return main.verifier().verify(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private String receipt(long index, Anchor anchor) {
-        return Receipts.ofSide(side, index, anchor, anchored(anchor)).text();
+    private String receipt(long index, SideLedgerAnchor anchor) {
+        return ReceiptFactory.ofSideLedger(side, index, anchor, appendAnchor(anchor)).text();
     }
 
     @Test
     void everyRecordThatIsAnchoredCanBeShown() {
-        Receipt entry = anchored(late);
+        Receipt entry = appendAnchor(late);
         for (int index = 0; index < ANCHORED; index++) {
             int at = index;
-            assertThat(verdict(Receipts.ofSide(side, index, late, entry).text()))
-                    .isInstanceOfSatisfying(Verdict.Anchored.class, valid -> {
+            assertThat(verify(ReceiptFactory.ofSideLedger(side, index, late, entry).text()))
+                    .isInstanceOfSatisfying(ReceiptVerdict.Anchored.class, valid -> {
                         assertThat(valid.log()).isEqualTo(LOG);
                         assertThat(valid.index()).isEqualTo(at);
                         assertThat(valid.size()).isEqualTo(ANCHORED);
@@ -106,76 +106,76 @@ class SideReceiptTest {
             changed[at] ^= 1;
             assertThat(main.verifier().verify(changed))
                     .as("byte %s", at)
-                    .isNotInstanceOfAny(Verdict.Anchored.class, Verdict.Valid.class);
+                    .isNotInstanceOfAny(ReceiptVerdict.Anchored.class, ReceiptVerdict.Valid.class);
         }
     }
 
     @Test
-    void whatNeverBelongedTogetherIsRefusedWithTheReason() {
-        Verdict otherPlace = new Verdict.Altered(Verdict.Part.SIDE_RECORD_OR_PROOF, LOG);
-        assertThat(verdict(receipt(17, late).replace(record(17), record(18))))
+    void mismatchedPartsAreRejectedWithAReason() {
+        ReceiptVerdict proofMismatch = new ReceiptVerdict.Altered(ReceiptVerdict.Part.SIDE_RECORD_OR_PROOF, LOG);
+        assertThat(verify(receipt(17, late).replace(record(17), record(18))))
                 .as("another record")
-                .isEqualTo(otherPlace);
-        assertThat(verdict(Receipts.ofSide(side, 17, late, anchored(early)).text()))
+                .isEqualTo(proofMismatch);
+        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(early)).text()))
                 .as("the anchor of another moment")
-                .isEqualTo(otherPlace);
-        Anchor forged = new Anchor(LOG, new Head(ANCHORED, new Hash(new byte[Hash.LENGTH])), List.of());
-        assertThat(verdict(Receipts.ofSide(side, 17, late, anchored(forged)).text()))
+                .isEqualTo(proofMismatch);
+        SideLedgerAnchor forged = new SideLedgerAnchor(LOG, new TreeHead(ANCHORED, new Hash(new byte[Hash.LENGTH])), List.of());
+        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(forged)).text()))
                 .as("another root")
-                .isEqualTo(otherPlace);
-        assertThat(verdict(Receipts.ofSide(side, 17, late, anchored(anchor(OTHER, ANCHORED)))
+                .isEqualTo(proofMismatch);
+        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, appendAnchor(anchor(OTHER, ANCHORED)))
                         .text()))
                 .as("the anchor of another ledger")
-                .isEqualTo(new Verdict.Altered(Verdict.Part.ANCHOR, LOG));
-        assertThat(verdict(
-                        Receipts.ofSide(side, 17, late, Receipts.of(main.store, 2, main.checkpoint(main.store.size())))
+                .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, LOG));
+        assertThat(verify(
+                        ReceiptFactory.ofSideLedger(side, 17, late, ReceiptFactory.of(main.store, 2, main.checkpoint(main.store.size())))
                                 .text()))
                 .as("an entry that anchors nothing")
-                .isEqualTo(new Verdict.Altered(Verdict.Part.ANCHOR, LOG));
+                .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, LOG));
     }
 
     /** A leader can record any name, so anchors count only for the ledger's own side ledgers. */
     @Test
-    void noLedgerVouchesForAStrangersOrForItself() {
+    void ledgerCannotAnchorItselfOrAForeignLedger() {
         for (String name : List.of(
                 "other.example/readings",
                 ReceiptFixture.ORIGIN,
                 "chancery.example/readings/2026",
                 "chancery.example.other/readings")) {
-            assertThat(verdict(receipt(17, anchor(name, ANCHORED))))
+            assertThat(verify(receipt(17, anchor(name, ANCHORED))))
                     .as(name)
-                    .isEqualTo(new Verdict.Altered(Verdict.Part.ANCHOR, name));
+                    .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, name));
         }
     }
 
     @Test
-    void aShardVouchesForNoOtherLedger() {
-        long index = anchored(late).index();
-        Receipt ofShard = Receipts.of(
-                main.store, index, main.key.signingFor("chancery.example/east").sign(main.store.head(), Instant.now()));
-        assertThat(verdict(ofShard.text())).isInstanceOf(Verdict.Valid.class);
-        assertThat(verdict(Receipts.ofSide(side, 17, late, ofShard).text()))
-                .isEqualTo(new Verdict.Altered(Verdict.Part.ANCHOR, LOG));
+    void shardCannotAnchorAnotherLedger() {
+        long index = appendAnchor(late).index();
+        Receipt ofShard = ReceiptFactory.of(
+                main.store, index, main.key.forOrigin("chancery.example/east").sign(main.store.head(), Instant.now()));
+        assertThat(verify(ofShard.text())).isInstanceOf(ReceiptVerdict.Valid.class);
+        assertThat(verify(ReceiptFactory.ofSideLedger(side, 17, late, ofShard).text()))
+                .isEqualTo(new ReceiptVerdict.Altered(ReceiptVerdict.Part.ANCHOR, LOG));
     }
 
     @Test
-    void theCommandAnswersInWords() throws IOException {
+    void commandPrintsAReadableVerdict() throws IOException {
         String genuine = receipt(17, late);
-        Files.writeString(folder.resolve("log.vkey"), main.key.verifierKey().text() + "\n");
-        Files.writeString(folder.resolve("side.receipt"), genuine);
-        Files.writeString(folder.resolve("forged.receipt"), genuine.replace(record(17), record(18)));
+        Files.writeString(directory.resolve("log.vkey"), main.key.verifierKey().text() + "\n");
+        Files.writeString(directory.resolve("side.receipt"), genuine);
+        Files.writeString(directory.resolve("forged.receipt"), genuine.replace(record(17), record(18)));
 
-        assertThat(said(Locale.ENGLISH, 0, "side.receipt"))
+        assertThat(commandOutput(Locale.ENGLISH, 0, "side.receipt"))
                 .startsWith("VALID as of")
                 .contains("side ledger " + LOG + " as entry 17 (from 0) of 90", record(17), "anchored");
-        assertThat(said(Locale.CHINA, 0, "side.receipt")).contains("侧账本 " + LOG);
-        assertThat(said(Locale.ENGLISH, 1, "forged.receipt")).contains("not what the side ledger " + LOG);
+        assertThat(commandOutput(Locale.CHINA, 0, "side.receipt")).contains("侧账本 " + LOG);
+        assertThat(commandOutput(Locale.ENGLISH, 1, "forged.receipt")).contains("not what the side ledger " + LOG);
     }
 
-    private String said(Locale locale, int code, String file) {
+    private String commandOutput(Locale locale, int code, String file) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PrintStream print = new PrintStream(out, true, StandardCharsets.UTF_8);
-        assertThat(new VerifyCommand(locale, print, print).run(folder, List.of(file, "--key-file", "log.vkey")))
+        assertThat(new VerifyCommand(locale, print, print).run(directory, List.of(file, "--key-file", "log.vkey")))
                 .isEqualTo(code);
         return out.toString(StandardCharsets.UTF_8);
     }

@@ -36,12 +36,12 @@ class SignatureAlgorithmTest {
             new BigInteger("b1b6aa29df212fd8763182bc0d421ca1bb9038fd1f7f42d4840b69c485bbc1aa", 16));
 
     @Test
-    void theExamplesOfTheSm3StandardComeOut() {
+    void sm3MatchesTheStandardsExamples() {
         // GB/T 32905-2016, A.1 and A.2
-        assertThat(Sm3.of("abc".getBytes(StandardCharsets.US_ASCII)))
+        assertThat(Sm3Digest.of("abc".getBytes(StandardCharsets.US_ASCII)))
                 .asHexString()
                 .isEqualToIgnoringCase("66c7f0f462eeedd9d1f2d46bdc10e4e24167c4875cf2f7a2297da02b8f4ba8e0");
-        assertThat(Sm3.of("abcd".repeat(16).getBytes(StandardCharsets.US_ASCII)))
+        assertThat(Sm3Digest.of("abcd".repeat(16).getBytes(StandardCharsets.US_ASCII)))
                 .asHexString()
                 .isEqualToIgnoringCase("debe9ff92275b8a138604889c18e5a4d6fdb70e5387e5765293dcba39c0c5732");
     }
@@ -55,33 +55,33 @@ class SignatureAlgorithmTest {
             other.update(all, 0, length);
             byte[] expected = new byte[32];
             other.doFinal(expected, 0);
-            assertThat(Sm3.of(Arrays.copyOf(all, length)))
+            assertThat(Sm3Digest.of(Arrays.copyOf(all, length)))
                     .as("%d bytes", length)
                     .isEqualTo(expected);
-            assertThat(Sm3.of(Arrays.copyOf(all, length / 2), Arrays.copyOfRange(all, length / 2, length)))
+            assertThat(Sm3Digest.of(Arrays.copyOf(all, length / 2), Arrays.copyOfRange(all, length / 2, length)))
                     .as("%d bytes in two parts", length)
                     .isEqualTo(expected);
         }
     }
 
     @Test
-    void theExampleOfTheSm2StandardVerifiesAndNothingNearIt() {
-        assertThat(SignatureAlgorithm.SM2.verifies(KEY, MESSAGE, SIGNATURE.der()))
+    void exampleOfTheSm2StandardVerifiesAndNothingNearIt() {
+        assertThat(SignatureAlgorithm.SM2.verify(KEY, MESSAGE, SIGNATURE.der()))
                 .isTrue();
         for (int bit = 0; bit < MESSAGE.length * 8; bit += 5) {
-            assertThat(SignatureAlgorithm.SM2.verifies(KEY, flipped(MESSAGE, bit), SIGNATURE.der()))
+            assertThat(SignatureAlgorithm.SM2.verify(KEY, flipBit(MESSAGE, bit), SIGNATURE.der()))
                     .isFalse();
         }
         byte[] der = SIGNATURE.der();
         for (int bit = 0; bit < der.length * 8; bit += 7) {
-            assertThat(SignatureAlgorithm.SM2.verifies(KEY, MESSAGE, flipped(der, bit)))
+            assertThat(SignatureAlgorithm.SM2.verify(KEY, MESSAGE, flipBit(der, bit)))
                     .as("bit %d", bit)
                     .isFalse();
         }
     }
 
     @Test
-    void numbersOutOfRangeAndKeysOffTheCurveAreRefused() {
+    void numbersOutOfRangeAndKeysOffTheCurveAreRejected() {
         BigInteger n = PrimeCurve.SM2.n();
         BigInteger r = SIGNATURE.r();
         BigInteger s = SIGNATURE.s();
@@ -94,18 +94,18 @@ class SignatureAlgorithmTest {
                 new DerSignature(r, n.subtract(s)),
                 new DerSignature(n.subtract(r), n.subtract(s)),
                 new DerSignature(r, n.subtract(r)));
-        wrong.forEach(each -> assertThat(SignatureAlgorithm.SM2.verifies(KEY, MESSAGE, each.der()))
+        wrong.forEach(each -> assertThat(SignatureAlgorithm.SM2.verify(KEY, MESSAGE, each.der()))
                 .as(each.toString())
                 .isFalse());
         for (byte[] key : List.of(
-                flipped(KEY, 40),
+                flipBit(KEY, 40),
                 Arrays.copyOf(KEY, 64),
                 Arrays.copyOf(KEY, 66),
                 new byte[65],
                 new byte[] {0},
                 new byte[0])) {
             assertThat(SignatureAlgorithm.SM2.isKey(key)).isFalse();
-            assertThat(SignatureAlgorithm.SM2.verifies(key, MESSAGE, SIGNATURE.der()))
+            assertThat(SignatureAlgorithm.SM2.verify(key, MESSAGE, SIGNATURE.der()))
                     .isFalse();
         }
         byte[] compressed = Arrays.copyOf(KEY, 33);
@@ -122,9 +122,9 @@ class SignatureAlgorithmTest {
             byte[] spki = pair.getPublic().getEncoded();
             byte[] key = Arrays.copyOfRange(spki, spki.length - 65, spki.length);
             byte[] message = ("message " + i).repeat(i).getBytes(StandardCharsets.UTF_8);
-            byte[] signed = signed(Signature.getInstance("SM3withSM2", BOUNCY_CASTLE), pair, message);
-            assertThat(SignatureAlgorithm.SM2.verifies(key, message, signed)).isTrue();
-            assertThat(SignatureAlgorithm.SM2.verifies(KEY, message, signed)).isFalse();
+            byte[] signed = sign(Signature.getInstance("SM3withSM2", BOUNCY_CASTLE), pair, message);
+            assertThat(SignatureAlgorithm.SM2.verify(key, message, signed)).isTrue();
+            assertThat(SignatureAlgorithm.SM2.verify(KEY, message, signed)).isFalse();
         }
     }
 
@@ -134,34 +134,34 @@ class SignatureAlgorithmTest {
         generator.initialize(new ECGenParameterSpec("secp256r1"));
         KeyPair pair = generator.generateKeyPair();
         byte[] key = pair.getPublic().getEncoded();
-        DerSignature signed = DerSignature.parse(signed(Signature.getInstance("SHA256withECDSA"), pair, MESSAGE))
+        DerSignature signed = DerSignature.parse(sign(Signature.getInstance("SHA256withECDSA"), pair, MESSAGE))
                 .orElseThrow();
         DerSignature low = signed.lowS();
         DerSignature high = new DerSignature(low.r(), PrimeCurve.P256.n().subtract(low.s()));
         assertThat(high.lowS()).isEqualTo(low);
         for (DerSignature each : List.of(low, high)) {
-            assertThat(SignatureAlgorithm.P256.verifies(key, MESSAGE, each.der()))
+            assertThat(SignatureAlgorithm.P256.verify(key, MESSAGE, each.der()))
                     .isTrue();
         }
-        assertThat(SignatureAlgorithm.P256.isOnlyForm(low.der())).isTrue();
-        assertThat(SignatureAlgorithm.P256.isOnlyForm(high.der())).isFalse();
+        assertThat(SignatureAlgorithm.P256.isCanonical(low.der())).isTrue();
+        assertThat(SignatureAlgorithm.P256.isCanonical(high.der())).isFalse();
         VerifierKey named = new VerifierKey("log.example", SignatureAlgorithm.P256, key);
-        assertThat(named.verifies(
+        assertThat(named.verify(
                         note(),
                         line(
                                 named,
-                                signed(Signature.getInstance("SHA256withECDSA"), pair, note())
+                                sign(Signature.getInstance("SHA256withECDSA"), pair, note())
                                         .lowS()
                                         .der())))
                 .isTrue();
         DerSignature ofNote =
-                signed(Signature.getInstance("SHA256withECDSA"), pair, note()).lowS();
+                sign(Signature.getInstance("SHA256withECDSA"), pair, note()).lowS();
         DerSignature mirrored = new DerSignature(ofNote.r(), PrimeCurve.P256.n().subtract(ofNote.s()));
-        assertThat(named.verifies(note(), line(named, mirrored.der()))).isFalse();
+        assertThat(named.verify(note(), line(named, mirrored.der()))).isFalse();
     }
 
     @Test
-    void aSignatureHasOneWrittenForm() {
+    void signatureHasOneWrittenForm() {
         byte[] der = SIGNATURE.der();
         assertThat(DerSignature.parse(der)).contains(SIGNATURE);
         for (String other : List.of(
@@ -189,9 +189,9 @@ class SignatureAlgorithmTest {
         assertThat(VerifierKey.parse(key.text()).algorithm()).isEqualTo(SignatureAlgorithm.SM2);
         assertThat(key.text()).startsWith("log.example+").contains("+/zEuMi4xNTYuMTAxOTcuMS41MDEE");
         // the same key under another identifier, without one, or with a point off the curve
-        byte[] typed = key.typed();
+        byte[] typed = key.encoded();
         for (byte[] other : List.of(
-                flipped(typed, 0), flipped(typed, 60), KEY, flipped(typed, typed.length * 8 - 1), new byte[] {-1})) {
+                flipBit(typed, 0), flipBit(typed, 60), KEY, flipBit(typed, typed.length * 8 - 1), new byte[] {-1})) {
             String text = "log.example+" + key.text().split("\\+")[1] + "+"
                     + Base64.getEncoder().encodeToString(other);
             assertThatThrownBy(() -> VerifierKey.parse(text)).isInstanceOf(MalformedTextException.class);
@@ -209,19 +209,19 @@ class SignatureAlgorithmTest {
         return new SignedNote.Signature(key.name(), key.keyId(), signature);
     }
 
-    private static DerSignature signed(Signature signer, KeyPair pair, SignedNote note)
+    private static DerSignature sign(Signature signer, KeyPair pair, SignedNote note)
             throws GeneralSecurityException {
-        return DerSignature.parse(signed(signer, pair, note.text().getBytes(StandardCharsets.UTF_8)))
+        return DerSignature.parse(sign(signer, pair, note.text().getBytes(StandardCharsets.UTF_8)))
                 .orElseThrow();
     }
 
-    private static byte[] signed(Signature signer, KeyPair pair, byte[] message) throws GeneralSecurityException {
+    private static byte[] sign(Signature signer, KeyPair pair, byte[] message) throws GeneralSecurityException {
         signer.initSign(pair.getPrivate());
         signer.update(message);
         return signer.sign();
     }
 
-    private static byte[] flipped(byte[] bytes, int bit) {
+    private static byte[] flipBit(byte[] bytes, int bit) {
         byte[] changed = bytes.clone();
         changed[bit / 8] ^= (byte) (0x80 >> bit % 8);
         return changed;

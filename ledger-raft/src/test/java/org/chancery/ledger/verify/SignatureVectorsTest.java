@@ -24,32 +24,32 @@ class SignatureVectorsTest {
     @Test
     void ed25519() throws IOException {
         // Wycheproof marks none of these as merely "acceptable": RFC 8032 defines the result for each.
-        run("ed25519", Ed25519::verifies, 5 + 84 + 1, 61 + 2);
+        run("ed25519", Ed25519Verifier::verify, 5 + 84 + 1, 61 + 2);
     }
 
     @Test
     void ecdsaP256() throws IOException {
         run(
                 "ecdsa-p256",
-                (key, message, signature) -> SignatureAlgorithm.P256.verifies(key, message, signature)
-                        && SignatureAlgorithm.P256.isOnlyForm(signature),
+                (key, message, signature) -> SignatureAlgorithm.P256.verify(key, message, signature)
+                        && SignatureAlgorithm.P256.isCanonical(signature),
                 2 + 10 + 103,
                 13 + 18 + 381);
     }
 
-    private static void run(String table, Verifier verifier, int accepted, int refused) throws IOException {
+    private static void run(String table, Verifier verifier, int accepted, int rejected) throws IOException {
         List<String> wrong = new ArrayList<>();
-        int[] asked = new int[2];
+        int[] counts = new int[2];
         for (String line : lines(table)) {
             String[] cells = line.split("\t", -1);
-            boolean wanted = cells[4].equals("accept");
-            asked[wanted ? 0 : 1]++;
-            if (verifier.verifies(bytes(cells[1]), bytes(cells[2]), bytes(cells[3])) != wanted) {
+            boolean expected = cells[4].equals("accept");
+            counts[expected ? 0 : 1]++;
+            if (verifier.verifies(bytes(cells[1]), bytes(cells[2]), bytes(cells[3])) != expected) {
                 wrong.add(cells[0] + ": a verifier must " + cells[4] + " it");
             }
         }
         assertThat(wrong).isEmpty();
-        assertThat(asked).containsExactly(accepted, refused);
+        assertThat(counts).containsExactly(accepted, rejected);
     }
 
     private static List<String> lines(String table) throws IOException {

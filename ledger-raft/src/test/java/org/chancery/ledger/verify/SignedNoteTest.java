@@ -15,18 +15,18 @@ class SignedNoteTest {
             + "— example.com/foo Uw2QOkn8srV1yJGh2VYRlL1Tnagv1YEq6TfXppzi2ONncAlTgK7Ztg1ERYNZXsYjOBH3mFXmRKuwHjG1Yu72IneyaQM=\n";
 
     @Test
-    void theExampleOfTheSpecificationVerifies() throws MalformedTextException {
+    void exampleOfTheSpecificationVerifies() throws MalformedTextException {
         VerifierKey key = VerifierKey.parse(KEY);
         assertThat(key.text()).isEqualTo(KEY);
         SignedNote note = SignedNote.parse(NOTE);
         assertThat(note.render()).isEqualTo(NOTE);
-        assertThat(key.verifies(note, note.signatures().getFirst())).isTrue();
+        assertThat(key.verify(note, note.signatures().getFirst())).isTrue();
         SignedNote other = new SignedNote("This is an example massage.\n", note.signatures());
-        assertThat(key.verifies(other, other.signatures().getFirst())).isFalse();
+        assertThat(key.verify(other, other.signatures().getFirst())).isFalse();
     }
 
     @Test
-    void theTextMayHaveEmptyLinesAndTheNoteSeveralSignatures() throws MalformedTextException {
+    void textMayHaveEmptyLinesAndTheNoteSeveralSignatures() throws MalformedTextException {
         String line = NOTE.substring(NOTE.indexOf("— "));
         SignedNote note = SignedNote.parse("a\n\nb\n\n" + line + line);
         assertThat(note.text()).isEqualTo("a\n\nb\n");
@@ -53,7 +53,7 @@ class SignedNoteTest {
                 "te\tt\n\n— name AAAAAAA=\n",
                 "te\rt\n\n— name AAAAAAA=\n"
             })
-    void whatIsNoNoteIsRefused(String text) {
+    void malformedNoteIsRejected(String text) {
         assertThatThrownBy(() -> SignedNote.parse(text)).isInstanceOf(MalformedTextException.class);
     }
 
@@ -69,7 +69,7 @@ class SignedNoteTest {
                 "example.com/fop+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k",
                 "example com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k"
             })
-    void whatIsNoKeyIsRefused(String text) {
+    void malformedKeyIsRejected(String text) {
         assertThatThrownBy(() -> VerifierKey.parse(text)).isInstanceOf(MalformedTextException.class);
     }
 }

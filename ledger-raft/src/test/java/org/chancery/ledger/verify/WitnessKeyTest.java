@@ -37,17 +37,17 @@ class WitnessKeyTest {
     private static final Instant AT = Instant.parse("2026-05-23T21:50:24Z");
 
     @Test
-    void aCosignatureOfAnotherMakersWitnessVerifies() throws MalformedTextException {
+    void thirdPartyCosignatureVerifies() throws MalformedTextException {
         SignedNote note = SignedNote.parse(CHECKPOINT);
         WitnessKey key = WitnessKey.parse(REMORA);
         assertThat(key.text()).isEqualTo(REMORA);
-        assertThat(key.on(note)).isEqualTo(new WitnessKey.Finding.Cosigned(AT));
-        assertThat(VerifierKey.parse(LOG).verifies(note, note.signatures().getFirst()))
+        assertThat(key.verify(note)).isEqualTo(new WitnessKey.CosignatureStatus.Cosigned(AT));
+        assertThat(VerifierKey.parse(LOG).verify(note, note.signatures().getFirst()))
                 .isTrue();
     }
 
     @Test
-    void aCheckpointOfAnotherMakersLogIsReadWithoutOurTimeLine() throws MalformedTextException {
+    void thirdPartyCheckpointWithoutATimeLineIsParsed() throws MalformedTextException {
         CheckpointText text = CheckpointText.of(SignedNote.parse(CHECKPOINT));
         assertThat(text.origin()).isEqualTo("arche2025h1.staging.ct.transparency.dev");
         assertThat(text.head().size()).isEqualTo(1432088532);
@@ -55,7 +55,7 @@ class WitnessKeyTest {
     }
 
     @Test
-    void aChangeAnywhereInTheTextMakesItForged() throws MalformedTextException {
+    void changeAnywhereInTheTextMakesItForged() throws MalformedTextException {
         SignedNote note = SignedNote.parse(CHECKPOINT);
         WitnessKey key = WitnessKey.parse(REMORA);
         for (String changed : List.of(
@@ -63,31 +63,31 @@ class WitnessKeyTest {
                 note.text().replace("U7WM", "U7WN"),
                 note.text().replace("arche2025h1", "arche2025h2"),
                 note.text() + "extension\n")) {
-            assertThat(key.on(new SignedNote(changed, note.signatures()))).isEqualTo(new WitnessKey.Finding.Forged());
+            assertThat(key.verify(new SignedNote(changed, note.signatures()))).isEqualTo(new WitnessKey.CosignatureStatus.Forged());
         }
     }
 
     @Test
-    void theTimestampIsSignedToo() throws MalformedTextException {
+    void timestampIsSignedToo() throws MalformedTextException {
         SignedNote note = SignedNote.parse(CHECKPOINT);
         SignedNote.Signature line = note.signatures().getLast();
         for (int i = 0; i < Long.BYTES; i++) {
             byte[] bytes = line.bytes().clone();
             bytes[i] ^= 1;
-            assertThat(WitnessKey.parse(REMORA).on(with(note, line.name(), line.keyId(), bytes)))
-                    .isEqualTo(new WitnessKey.Finding.Forged());
+            assertThat(WitnessKey.parse(REMORA).verify(withSignature(note, line.name(), line.keyId(), bytes)))
+                    .isEqualTo(new WitnessKey.CosignatureStatus.Forged());
         }
     }
 
     @Test
-    void aLineOfAnotherKeyOrNameIsNotOurs() throws MalformedTextException {
+    void lineOfAnotherKeyOrNameIsNotOurs() throws MalformedTextException {
         SignedNote note = SignedNote.parse(CHECKPOINT);
         SignedNote.Signature line = note.signatures().getLast();
         WitnessKey key = WitnessKey.parse(REMORA);
-        assertThat(key.on(with(note, "remora.n621.dk", line.keyId(), line.bytes())))
-                .isEqualTo(new WitnessKey.Finding.Absent());
-        assertThat(key.on(with(note, line.name(), line.keyId() + 1, line.bytes())))
-                .isEqualTo(new WitnessKey.Finding.Absent());
+        assertThat(key.verify(withSignature(note, "remora.n621.dk", line.keyId(), line.bytes())))
+                .isEqualTo(new WitnessKey.CosignatureStatus.Absent());
+        assertThat(key.verify(withSignature(note, line.name(), line.keyId() + 1, line.bytes())))
+                .isEqualTo(new WitnessKey.CosignatureStatus.Absent());
     }
 
     @Test
@@ -98,32 +98,32 @@ class WitnessKeyTest {
                 Arrays.copyOf(line.bytes(), line.bytes().length - 1),
                 Arrays.copyOf(line.bytes(), line.bytes().length + 1),
                 Arrays.copyOfRange(line.bytes(), Long.BYTES, line.bytes().length))) {
-            assertThat(WitnessKey.parse(REMORA).on(with(note, line.name(), line.keyId(), bytes)))
-                    .isEqualTo(new WitnessKey.Finding.Forged());
+            assertThat(WitnessKey.parse(REMORA).verify(withSignature(note, line.name(), line.keyId(), bytes)))
+                    .isEqualTo(new WitnessKey.CosignatureStatus.Forged());
         }
     }
 
     /** The timestamp must not be zero (C2SP tlog-witness) or exceed 2^63 − 1 (tlog-cosignature). */
     @Test
-    void aTrueSignatureOverAnImpossibleTimeDoesNotCount() throws Exception {
+    void trueSignatureOverAnImpossibleTimeDoesNotCount() throws Exception {
         SignedNote note = SignedNote.parse(CHECKPOINT);
         KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
         byte[] encoded = pair.getPublic().getEncoded();
         WitnessKey key = new WitnessKey("w", Arrays.copyOfRange(encoded, encoded.length - 32, encoded.length));
         for (long seconds : new long[] {0, -1, Long.MIN_VALUE, Long.MAX_VALUE, 253_402_300_800L}) {
-            assertThat(key.on(cosigned(note, key, pair, seconds))).isEqualTo(new WitnessKey.Finding.Forged());
+            assertThat(key.verify(cosign(note, key, pair, seconds))).isEqualTo(new WitnessKey.CosignatureStatus.Forged());
         }
-        assertThat(key.on(cosigned(note, key, pair, 253_402_300_799L)))
+        assertThat(key.verify(cosign(note, key, pair, 253_402_300_799L)))
                 .as("the end of the year 9999")
-                .isInstanceOf(WitnessKey.Finding.Cosigned.class);
-        assertThat(key.on(cosigned(note, key, pair, 1)))
-                .isEqualTo(new WitnessKey.Finding.Cosigned(Instant.ofEpochSecond(1)));
+                .isInstanceOf(WitnessKey.CosignatureStatus.Cosigned.class);
+        assertThat(key.verify(cosign(note, key, pair, 1)))
+                .isEqualTo(new WitnessKey.CosignatureStatus.Cosigned(Instant.ofEpochSecond(1)));
         SignedNote twice = new SignedNote(
                 note.text(),
                 List.of(
-                        cosigned(note, key, pair, 9).signatures().getFirst(),
-                        cosigned(note, key, pair, 7).signatures().getFirst()));
-        assertThat(key.on(twice)).isEqualTo(new WitnessKey.Finding.Cosigned(Instant.ofEpochSecond(7)));
+                        cosign(note, key, pair, 9).signatures().getFirst(),
+                        cosign(note, key, pair, 7).signatures().getFirst()));
+        assertThat(key.verify(twice)).isEqualTo(new WitnessKey.CosignatureStatus.Cosigned(Instant.ofEpochSecond(7)));
     }
 
     @ParameterizedTest
@@ -139,27 +139,27 @@ class WitnessKeyTest {
                 "rekor.sigstore.dev+12345678+THIS_IS_NOT_BASE64!",
                 "rekor.sigstore.dev+12345678+AwEB"
             })
-    void whatIsNoWitnessKeyIsRefused(String text) {
+    void malformedWitnessKeyIsRejected(String text) {
         assertThatThrownBy(() -> WitnessKey.parse(text)).isInstanceOf(MalformedTextException.class);
     }
 
     @Test
-    void aLogsKeyIsNoWitnessKeyAndTheOtherWayRound() {
+    void logKeysAndWitnessKeysAreNotInterchangeable() {
         assertThatThrownBy(() -> WitnessKey.parse(LOG)).isInstanceOf(MalformedTextException.class);
         assertThatThrownBy(() -> VerifierKey.parse(REMORA)).isInstanceOf(MalformedTextException.class);
     }
 
-    private static SignedNote cosigned(SignedNote note, WitnessKey key, KeyPair pair, long seconds)
+    private static SignedNote cosign(SignedNote note, WitnessKey key, KeyPair pair, long seconds)
             throws GeneralSecurityException {
         Signature signer = Signature.getInstance("Ed25519");
         signer.initSign(pair.getPrivate());
         signer.update(("cosignature/v1\ntime " + seconds + "\n" + note.text()).getBytes(StandardCharsets.UTF_8));
         byte[] bytes =
                 ByteBuffer.allocate(72).putLong(seconds).put(signer.sign()).array();
-        return with(note, key.name(), key.keyId(), bytes);
+        return withSignature(note, key.name(), key.keyId(), bytes);
     }
 
-    private static SignedNote with(SignedNote note, String name, int keyId, byte[] bytes) {
+    private static SignedNote withSignature(SignedNote note, String name, int keyId, byte[] bytes) {
         List<SignedNote.Signature> lines = new ArrayList<>();
         lines.add(new SignedNote.Signature(name, keyId, bytes));
         return new SignedNote(note.text(), lines);

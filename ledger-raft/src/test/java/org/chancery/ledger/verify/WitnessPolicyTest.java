@@ -46,7 +46,7 @@ class WitnessPolicyTest {
             """;
 
     private record Signer(WitnessKey key, KeyPair pair) {
-        static Signer named(String name) throws GeneralSecurityException {
+        static Signer create(String name) throws GeneralSecurityException {
             KeyPair pair = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
             byte[] encoded = pair.getPublic().getEncoded();
             return new Signer(
@@ -57,14 +57,14 @@ class WitnessPolicyTest {
             Signature signer = Signature.getInstance("Ed25519");
             signer.initSign(pair.getPrivate());
             signer.update(WitnessKey.message(note, seconds));
-            return key.line(seconds, signer.sign());
+            return key.signatureLine(seconds, signer.sign());
         }
     }
 
     @BeforeAll
-    static void makeKeys() throws GeneralSecurityException {
+    static void createKeys() throws GeneralSecurityException {
         for (String name : List.of("X1", "X2", "X3", "Y1", "Y2", "Y3")) {
-            SIGNERS.put(name, Signer.named(name));
+            SIGNERS.put(name, Signer.create(name));
         }
     }
 
@@ -78,34 +78,34 @@ class WitnessPolicyTest {
             X1@10 Y1@20 Y2@30,                  false,
             X1@10,                              false,
             """)
-    void theQuorumIsMetOnceTheLastOneNeededHasSigned(String who, boolean met, Long since) throws Exception {
-        WitnessPolicy.Standing standing = policy(TWO_LEVELS).on(signed(who));
-        assertThat(standing.met()).isEqualTo(met);
-        assertThat(standing.since().map(Instant::getEpochSecond).orElse(null)).isEqualTo(since);
-        assertThat(standing.signed()).hasSize(who.split(" ").length);
-        assertThat(standing.missing()).hasSize(6 - who.split(" ").length);
+    void quorumIsMetOnceTheLastOneNeededHasSigned(String signers, boolean met, Long since) throws Exception {
+        WitnessPolicy.Evaluation evaluation = policy(TWO_LEVELS).evaluate(noteSignedBy(signers));
+        assertThat(evaluation.met()).isEqualTo(met);
+        assertThat(evaluation.since().map(Instant::getEpochSecond).orElse(null)).isEqualTo(since);
+        assertThat(evaluation.signed()).hasSize(signers.split(" ").length);
+        assertThat(evaluation.missing()).hasSize(6 - signers.split(" ").length);
     }
 
     @Test
-    void aForgedLineOfATrustedWitnessSpoilsTheCheckpoint() throws Exception {
-        SignedNote note = signed("X1@10 X2@20 Y1@30");
+    void forgedCosignatureInvalidatesTheCheckpoint() throws Exception {
+        SignedNote note = noteSignedBy("X1@10 X2@20 Y1@30");
         List<SignedNote.Signature> lines = new ArrayList<>(note.signatures());
-        lines.add(SIGNERS.get("X3").key().line(40, new byte[64]));
-        WitnessPolicy.Standing standing = policy(TWO_LEVELS).on(new SignedNote(TEXT, lines));
-        assertThat(standing.met()).isFalse();
-        assertThat(standing.forged()).containsExactly("X3");
+        lines.add(SIGNERS.get("X3").key().signatureLine(40, new byte[64]));
+        WitnessPolicy.Evaluation evaluation = policy(TWO_LEVELS).evaluate(new SignedNote(TEXT, lines));
+        assertThat(evaluation.met()).isFalse();
+        assertThat(evaluation.forged()).containsExactly("X3");
     }
 
     @Test
-    void aStrangersLineIsPassedOver() throws Exception {
-        SignedNote note = signed("X1@10 X2@20 Y1@30");
+    void unknownCosignatureIsIgnored() throws Exception {
+        SignedNote note = noteSignedBy("X1@10 X2@20 Y1@30");
         List<SignedNote.Signature> lines = new ArrayList<>(note.signatures());
-        lines.add(Signer.named("stranger").sign(note, 50));
-        assertThat(policy(TWO_LEVELS).on(new SignedNote(TEXT, lines)).met()).isTrue();
+        lines.add(Signer.create("stranger").sign(note, 50));
+        assertThat(policy(TWO_LEVELS).evaluate(new SignedNote(TEXT, lines)).met()).isTrue();
     }
 
     @Test
-    void anAddressAndALogAreRead() throws MalformedTextException {
+    void addressAndALogAreRead() throws MalformedTextException {
         WitnessPolicy policy = policy(TWO_LEVELS);
         assertThat(policy.logs())
                 .singleElement()
@@ -116,25 +116,25 @@ class WitnessPolicyTest {
     }
 
     @Test
-    void nobodyIsEnoughIfTheFileSaysSo() throws Exception {
-        WitnessPolicy.Standing standing = policy("quorum none\n").on(signed("X1@10"));
-        assertThat(standing.met()).isTrue();
-        assertThat(standing.since()).isEmpty();
-        assertThat(standing.signed()).isEmpty();
+    void policyMayRequireNoWitness() throws Exception {
+        WitnessPolicy.Evaluation evaluation = policy("quorum none\n").evaluate(noteSignedBy("X1@10"));
+        assertThat(evaluation.met()).isTrue();
+        assertThat(evaluation.since()).isEmpty();
+        assertThat(evaluation.signed()).isEmpty();
     }
 
     @Test
     void kOfNWithoutAFile() throws Exception {
         List<WitnessKey> keys =
                 List.of(SIGNERS.get("X1").key(), SIGNERS.get("X2").key());
-        assertThat(WitnessPolicy.of(2, keys).on(signed("X1@10")).met()).isFalse();
-        assertThat(WitnessPolicy.of(2, keys).on(signed("X1@10 X2@11")).met()).isTrue();
+        assertThat(WitnessPolicy.of(2, keys).evaluate(noteSignedBy("X1@10")).met()).isFalse();
+        assertThat(WitnessPolicy.of(2, keys).evaluate(noteSignedBy("X1@10 X2@11")).met()).isTrue();
     }
 
     @Test
     void keywordsMayBeNames() throws Exception {
         WitnessPolicy policy = policy("witness all X1.key\nwitness any X2.key\ngroup group 2 all any\nquorum group");
-        assertThat(policy.on(signed("X1@1 X2@2")).met()).isTrue();
+        assertThat(policy.evaluate(noteSignedBy("X1@1 X2@2")).met()).isTrue();
     }
 
     /** Columns: an invalid policy, the line of the error, and the error code. */
@@ -175,17 +175,17 @@ class WitnessPolicyTest {
             quorum w;witness w X1.key                                  | 1 | BAD_POLICY_NAME
             quorum                                                     | 1 | BAD_POLICY_LINE
             """)
-    void whatIsNoPolicyIsRefusedByLine(String lines, int line, Flaw flaw) {
+    void malformedPolicyIsRejectedWithItsLine(String lines, int line, FormatError error) {
         assertThatThrownBy(() -> policy(lines.replace(';', '\n')))
                 .asInstanceOf(InstanceOfAssertFactories.type(MalformedTextException.class))
                 .satisfies(e -> assertThat(e.line()).isEqualTo(line))
-                .satisfies(e -> assertThat(e.flaw()).isEqualTo(flaw));
+                .satisfies(e -> assertThat(e.error()).isEqualTo(error));
     }
 
     /** The browser's verifier is tested with the same table. */
     @ParameterizedTest
     @CsvFileSource(resources = "/vectors/policy-addresses.tsv", delimiter = '\t')
-    void aWitnessHasAnAddressThatCanBeAsked(String verdict, String address) {
+    void witnessUrlMustBeValid(String verdict, String address) {
         boolean accepted;
         try {
             accepted = policy("witness w1 X1.key " + address + "\nquorum w1")
@@ -200,7 +200,7 @@ class WitnessPolicyTest {
     }
 
     @Test
-    void controlCharactersAreRefused() {
+    void controlCharactersAreRejected() {
         assertThatThrownBy(() -> policy("quorum none\r\n")).isInstanceOf(MalformedTextException.class);
         assertThatThrownBy(() -> policy("quorum none\n\u0001")).isInstanceOf(MalformedTextException.class);
         assertThatThrownBy(() -> policy("quorum none\n\u007f")).isInstanceOf(MalformedTextException.class);
@@ -215,10 +215,10 @@ class WitnessPolicyTest {
         return WitnessPolicy.parse(filled);
     }
 
-    private static SignedNote signed(String who) throws GeneralSecurityException {
+    private static SignedNote noteSignedBy(String signers) throws GeneralSecurityException {
         SignedNote note = new SignedNote(TEXT, List.of());
         List<SignedNote.Signature> lines = new ArrayList<>();
-        for (String one : who.split(" ")) {
+        for (String one : signers.split(" ")) {
             String[] parts = one.split("@");
             lines.add(SIGNERS.get(parts[0]).sign(note, Long.parseLong(parts[1])));
         }

@@ -29,37 +29,37 @@ class WitnessCrashTest {
     private Path temp;
 
     @Test
-    void aCosignatureThatGotOutIsNeverForgotten() throws IOException {
-        SampleLog log = SampleLog.in(temp, 20);
+    void returnedCosignatureSurvivesACrash() throws IOException {
+        ForkableLogFixture log = ForkableLogFixture.create(temp, 20);
         Random random = new Random(SEED);
         List<FaultyDisk.Fault> faults =
                 List.of(new FaultyDisk.Fault.NotDone(), new FaultyDisk.Fault.Done(), new FaultyDisk.Fault.Torn(40));
         List<String> steps = new ArrayList<>();
-        int deaths = 0;
-        for (int dieAt = 1; ; dieAt++) {
-            boolean died = false;
+        int crashes = 0;
+        for (int crashAt = 1; ; crashAt++) {
+            boolean crashed = false;
             for (FaultyDisk.Fault fault : faults) {
                 for (boolean powerLost : new boolean[] {false, true}) {
-                    FaultyDisk disk = new FaultyDisk(dieAt, fault);
-                    Path folder = temp.resolve(dieAt + "-" + fault.getClass().getSimpleName() + "-" + powerLost);
-                    int answered = runUntilDead(log, folder, disk);
-                    if (answered == SIZES.length) {
+                    FaultyDisk disk = new FaultyDisk(crashAt, fault);
+                    Path directory = temp.resolve(crashAt + "-" + fault.getClass().getSimpleName() + "-" + powerLost);
+                    int acknowledged = runUntilCrash(log, directory, disk);
+                    if (acknowledged == SIZES.length) {
                         continue;
                     }
-                    died = true;
-                    deaths++;
+                    crashed = true;
+                    crashes++;
                     steps.add(disk.lastStep());
                     if (powerLost) {
                         disk.losePower(random);
                     }
-                    assertSound(log, folder, answered);
+                    assertRecovers(log, directory, acknowledged);
                 }
             }
-            if (!died) {
+            if (!crashed) {
                 break;
             }
         }
-        System.out.println("WitnessCrashTest, seed " + SEED + ": " + deaths + " deaths, at "
+        System.out.println("WitnessCrashTest, seed " + SEED + ": " + crashes + " deaths, at "
                 + steps.stream()
                         .filter(step -> step.contains("checkpoint"))
                         .distinct()
@@ -68,58 +68,58 @@ class WitnessCrashTest {
     }
 
     @Test
-    void whatCannotBeKeptIsNotSignedAndMayBeTriedAgain() throws IOException {
-        SampleLog log = SampleLog.in(temp, 20);
-        Path folder = temp.resolve("full");
-        try (Witness witness = open(log, folder, new FaultyDisk(1, new FaultyDisk.Fault.NotDone()))) {
-            assertThatThrownBy(() -> witness.add(log.request(0, 3)))
+    void checkpointThatCannotBeStoredIsNotSignedAndCanBeRetried() throws IOException {
+        ForkableLogFixture log = ForkableLogFixture.create(temp, 20);
+        Path directory = temp.resolve("full");
+        try (Witness witness = open(log, directory, new FaultyDisk(1, new FaultyDisk.Fault.NotDone()))) {
+            assertThatThrownBy(() -> witness.addCheckpoint(log.request(0, 3)))
                     .isInstanceOf(LedgerException.Unavailable.class)
                     .hasMessageContaining("did not sign");
-            assertThat(witness.newest(SampleLog.ORIGIN)).isEmpty();
+            assertThat(witness.latestCheckpoint(ForkableLogFixture.ORIGIN)).isEmpty();
         }
-        try (Witness witness = open(log, folder, FaultyDisk.sound())) {
-            assertThat(witness.add(log.request(0, 3))).isInstanceOf(Answer.Cosigned.class);
+        try (Witness witness = open(log, directory, FaultyDisk.healthy())) {
+            assertThat(witness.addCheckpoint(log.request(0, 3))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
         }
     }
 
     /** @return how many of {@link #SIZES} were cosigned and acknowledged */
-    private static int runUntilDead(SampleLog log, Path folder, FaultyDisk disk) {
-        Witness witness = open(log, folder, disk);
-        int answered = 0;
+    private static int runUntilCrash(ForkableLogFixture log, Path directory, FaultyDisk disk) {
+        Witness witness = open(log, directory, disk);
+        int acknowledged = 0;
         try {
             for (int size : SIZES) {
-                assertThat(witness.add(log.request(answered == 0 ? 0 : SIZES[answered - 1], size)))
-                        .isInstanceOf(Answer.Cosigned.class);
-                answered++;
+                assertThat(witness.addCheckpoint(log.request(acknowledged == 0 ? 0 : SIZES[acknowledged - 1], size)))
+                        .isInstanceOf(AddCheckpointResponse.Cosigned.class);
+                acknowledged++;
             }
         } catch (LedgerException.Unavailable dead) {
             // the process ends here
         } finally {
             witness.close();
         }
-        return answered;
+        return acknowledged;
     }
 
-    private static void assertSound(SampleLog log, Path folder, int answered) throws IOException {
-        long last = answered == 0 ? 0 : SIZES[answered - 1];
-        long next = SIZES[answered];
-        try (Witness witness = open(log, folder, FaultyDisk.sound())) {
-            WitnessedLog kept = witness.logs().iterator().next();
-            long size = kept.head().size();
+    private static void assertRecovers(ForkableLogFixture log, Path directory, int acknowledged) throws IOException {
+        long last = acknowledged == 0 ? 0 : SIZES[acknowledged - 1];
+        long next = SIZES[acknowledged];
+        try (Witness witness = open(log, directory, FaultyDisk.healthy())) {
+            WitnessedLog stored = witness.logs().iterator().next();
+            long size = stored.head().size();
             assertThat(size).isIn(last, next);
-            if (answered > 0) {
+            if (acknowledged > 0) {
                 // Signing this fork would give any holder of the last cosignature proof against the witness.
-                Answer lie = witness.add(log.lie().request((int) size, 12));
-                assertThat(lie).isEqualTo(new Answer.Refused(Answer.Reason.NOT_CONSISTENT));
+                AddCheckpointResponse forkResponse = witness.addCheckpoint(log.fork().request((int) size, 12));
+                assertThat(forkResponse).isEqualTo(new AddCheckpointResponse.Rejected(AddCheckpointResponse.Reason.NOT_CONSISTENT));
             }
-            assertThat(witness.add(log.request((int) size, 15))).isInstanceOf(Answer.Cosigned.class);
+            assertThat(witness.addCheckpoint(log.request((int) size, 15))).isInstanceOf(AddCheckpointResponse.Cosigned.class);
         }
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             assertThat(files.filter(file -> file.toString().endsWith(".tmp"))).isEmpty();
         }
     }
 
-    private static Witness open(SampleLog log, Path folder, FaultyDisk disk) {
-        return Witness.open(folder, "w.example", List.of(log.verifierKey()), Clock.systemUTC(), disk);
+    private static Witness open(ForkableLogFixture log, Path directory, FaultyDisk disk) {
+        return Witness.open(directory, "w.example", List.of(log.verifierKey()), Clock.systemUTC(), disk);
     }
 }

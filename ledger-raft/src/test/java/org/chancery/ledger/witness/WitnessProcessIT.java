@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.chancery.ledger.Hash;
-import org.chancery.ledger.Head;
-import org.chancery.ledger.verify.Siblings;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.verify.SiblingLogs;
 import org.chancery.testkit.GoCommand;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -48,11 +48,11 @@ class WitnessProcessIT {
     private Path temp;
 
     private final List<Process> started = new ArrayList<>();
-    private ServedLog log;
+    private FakeLogServer log;
 
     @BeforeEach
     void serveLog() throws IOException {
-        log = ServedLog.start(temp, ORIGIN);
+        log = FakeLogServer.start(temp, ORIGIN);
         log.growTo(300);
     }
 
@@ -65,101 +65,101 @@ class WitnessProcessIT {
     /** Go's note package verifies the served cosignature, and the witness's state survives a kill. */
     @Test
     @Requires(Tool.GO)
-    void itCosignsServesAndRemembersThroughAKill() throws Exception {
-        Running first = start();
-        assertThat(first.line("cosigned")).contains(ORIGIN + " at 300 entries");
+    void cosignsServesAndRemembersThroughAKill() throws Exception {
+        WitnessProcess first = start();
+        assertThat(first.awaitLine("cosigned")).contains(ORIGIN + " at 300 entries");
         String vkey = Files.readString(temp.resolve("witness/witness.vkey")).strip();
-        Outcome read = go(first.address, vkey);
+        Outcome read = runGoVerifier(first.address, vkey);
         assertThat(read.output).isEqualTo(ORIGIN + " size 300 signed by " + ORIGIN + " and court.example/witness\n");
         System.out.print("WitnessProcessIT: Go read " + read.output);
         String foreign = log.key.verifierKey().text();
-        assertThat(go(first.address, vkey.replace(vkey.substring(vkey.length() - 6), "AAAAA=")).code)
+        assertThat(runGoVerifier(first.address, vkey.replace(vkey.substring(vkey.length() - 6), "AAAAA=")).code)
                 .isNotZero();
-        assertThat(go(first.address, foreign).code).isNotZero();
+        assertThat(runGoVerifier(first.address, foreign).code).isNotZero();
 
         first.process.destroyForcibly().waitFor();
-        Running second = start();
-        assertThat(second.line("nothing new")).contains("300");
-        assertThat(post(second.address, "old 7\n\n" + log.shown().note())).isEqualTo(409);
+        WitnessProcess second = start();
+        assertThat(second.awaitLine("nothing new")).contains("300");
+        assertThat(post(second.address, "old 7\n\n" + log.published().note())).isEqualTo(409);
     }
 
     @Test
-    void askedToLookOnceItSaysByItsExitCodeHowItWent() {
+    void singlePollReportsItsResultInTheExitCode() {
         String key = log.key.verifierKey().text();
         String data = temp.resolve("once").toString();
-        List<String> look = List.of(
+        List<String> pollOnce = List.of(
                 "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
-        assertThat(run(look).output).contains("at 300 entries");
-        assertThat(run(look).code).isZero();
-        log.show(log.sign(new Head(300, new Hash(new byte[32]))));
-        Outcome lied = run(look);
-        assertThat(lied.code).isEqualTo(1);
-        assertThat(lied.output).contains("REFUSED").contains("PROOF OF A LIE");
+        assertThat(run(pollOnce).output).contains("at 300 entries");
+        assertThat(run(pollOnce).code).isZero();
+        log.publish(log.sign(new TreeHead(300, new Hash(new byte[32]))));
+        Outcome forked = run(pollOnce);
+        assertThat(forked.code).isEqualTo(1);
+        assertThat(forked.output).contains("REFUSED").contains("PROOF OF A LIE");
     }
 
     /** A peer that cannot be compared may have seen another history, so it does not count as agreeing. */
     @Test
-    void aPeerThatCannotBeComparedIsNoAgreement() throws Exception {
+    void peerThatCannotBeComparedIsNoAgreement() throws Exception {
         String key = log.key.verifierKey().text();
         String data = temp.resolve("once").toString();
-        List<String> look = List.of(
+        List<String> pollOnce = List.of(
                 "--org", "w.example", "--log", log.address().toString(), "--data", data, "--key", key, "--once");
         try (Witness peer = Witness.open(
                         temp.resolve("peer"), "p.example", List.of(log.key.verifierKey()), Clock.systemUTC());
                 WitnessServer server = WitnessServer.start(peer, new InetSocketAddress("127.0.0.1", 0))) {
-            List<String> compare = new ArrayList<>(look);
+            List<String> compare = new ArrayList<>(pollOnce);
             compare.addAll(List.of("--peer", "http://127.0.0.1:" + server.port()));
             Outcome nothing = run(compare);
             assertThat(nothing.code)
                     .as("it has cosigned nothing: " + nothing.output)
                     .isEqualTo(3);
             assertThat(nothing.output).contains("NOT COMPARED: 1 of 1 peers", "at 300 entries");
-            new LogFollower(new RemoteLog(new Web(), log.address()), peer).look();
+            new CheckpointPoller(new TiledLogClient(new BoundedHttpClient(), log.address()), peer).poll();
             assertThat(run(compare).code).isZero();
-            log.other.put("/" + Witness.originHash(ORIGIN) + "/checkpoint", "garbage".getBytes(StandardCharsets.UTF_8));
+            log.overrides.put("/" + Witness.originHash(ORIGIN) + "/checkpoint", "garbage".getBytes(StandardCharsets.UTF_8));
             compare.addAll(List.of("--peer", log.address().toString()));
             Outcome unreadable = run(compare);
             assertThat(unreadable.code).isEqualTo(3);
             assertThat(unreadable.output)
                     .contains("NOT COMPARED: 1 of 2 peers", log.address().toString());
         }
-        List<String> gone = new ArrayList<>(look);
+        List<String> gone = new ArrayList<>(pollOnce);
         gone.addAll(List.of("--peer", "http://127.0.0.1:1"));
         assertThat(run(gone).code).as("unreachable").isEqualTo(3);
     }
 
     @Test
     void oneWitnessFollowsALogAndItsShardWithTheLogsKey() {
-        String east = Siblings.of(log.key.verifierKey().name(), "east");
+        String east = SiblingLogs.of(log.key.verifierKey().name(), "east");
         String note =
-                log.key.signingFor(east).sign(log.store().head(), Instant.now()).note();
-        log.other.put("/ledgers/east/checkpoint", note.getBytes(StandardCharsets.UTF_8));
-        log.other.put("/ledgers/west/checkpoint", note.getBytes(StandardCharsets.UTF_8));
+                log.key.forOrigin(east).sign(log.store().head(), Instant.now()).note();
+        log.overrides.put("/ledgers/east/checkpoint", note.getBytes(StandardCharsets.UTF_8));
+        log.overrides.put("/ledgers/west/checkpoint", note.getBytes(StandardCharsets.UTF_8));
 
-        Outcome both = withShard("east");
+        Outcome both = runWithShard("east");
         assertThat(both.code).as(both.output).isZero();
         assertThat(both.output)
                 .contains(
                         "cosigned " + east, "cosigned " + log.key.verifierKey().name());
-        assertThat(withShard("west").code)
+        assertThat(runWithShard("west").code)
                 .as("one shard shown in place of another")
                 .isOne();
 
         String main = log.key.sign(log.store().head(), Instant.now()).note();
-        log.other.put("/ledgers/north/checkpoint", main.getBytes(StandardCharsets.UTF_8));
-        Outcome hidden = withShard("north");
+        log.overrides.put("/ledgers/north/checkpoint", main.getBytes(StandardCharsets.UTF_8));
+        Outcome hidden = runWithShard("north");
         assertThat(hidden.code).as("the main log shown in place of a shard").isOne();
         assertThat(hidden.output).contains("serves another log");
     }
 
-    private Outcome withShard(String name) {
+    private Outcome runWithShard(String name) {
         String line = "--org w --once --data of-%3$s --key %1$s --log %2$s --log %2$s/ledgers/%3$s";
         return run(List.of(line.formatted(log.key.verifierKey().text(), log.address(), name)
                 .split(" ")));
     }
 
     @Test
-    void whatItCannotFollowItSaysAndDoesNotStart() {
+    void invalidConfigurationIsReportedAndPreventsStartup() {
         String data = temp.resolve("refused").toString();
         String log0 = log.address().toString();
         for (List<String> arguments : List.of(
@@ -200,21 +200,21 @@ class WitnessProcessIT {
         return new Outcome(code, out.toString(StandardCharsets.UTF_8));
     }
 
-    private final class Running {
+    private final class WitnessProcess {
         private final Process process;
         private final BufferedReader reader;
         private final String address;
 
-        Running(Process process) throws IOException {
+        WitnessProcess(Process process) throws IOException {
             this.process = process;
             this.reader = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
-            Matcher listening = Pattern.compile("http://\\S+").matcher(line("listens on"));
+            Matcher listening = Pattern.compile("http://\\S+").matcher(awaitLine("listens on"));
             assertThat(listening.find()).isTrue();
             this.address = listening.group();
         }
 
         /** Reads up to the first line that contains this text. */
-        String line(String text) throws IOException {
+        String awaitLine(String text) throws IOException {
             StringBuilder read = new StringBuilder();
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
                 if (line.contains(text)) {
@@ -226,7 +226,7 @@ class WitnessProcessIT {
         }
     }
 
-    private Running start() throws IOException {
+    private WitnessProcess start() throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Duser.language=en",
@@ -246,7 +246,7 @@ class WitnessProcessIT {
                 .redirectErrorStream(true)
                 .start();
         started.add(process);
-        return new Running(process);
+        return new WitnessProcess(process);
     }
 
     private static int post(String address, String body) throws IOException, InterruptedException {
@@ -259,7 +259,7 @@ class WitnessProcessIT {
                 .statusCode();
     }
 
-    private Outcome go(String address, String witnessKey) throws IOException, InterruptedException {
+    private Outcome runGoVerifier(String address, String witnessKey) throws IOException, InterruptedException {
         Process process = GoCommand.of(
                         "run",
                         PROGRAM.toString(),

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.chancery.ledger.Checkpoint;
 import org.chancery.ledger.Hash;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.WitnessKey;
 import org.junit.jupiter.api.AfterEach;
@@ -41,19 +41,19 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests C2SP tlog-witness over HTTP: status codes, content types, and a log that calls a remote witness. */
 class WitnessServerTest {
 
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     @TempDir
     private Path temp;
 
     private final HttpClient client = HttpClient.newHttpClient();
-    private SampleLog log;
+    private ForkableLogFixture log;
     private Witness witness;
     private WitnessServer server;
 
     @BeforeEach
     void start() throws IOException {
-        log = SampleLog.in(temp, 20);
+        log = ForkableLogFixture.create(temp, 20);
         witness = Witness.open(temp.resolve("witness"), "w.example", List.of(log.verifierKey()), Clock.systemUTC());
         server = WitnessServer.start(witness, new InetSocketAddress("127.0.0.1", 0));
     }
@@ -70,7 +70,7 @@ class WitnessServerTest {
         assertThat(cosigned.statusCode()).isEqualTo(200);
         assertThat(cosigned.body()).startsWith("— w.example ").endsWith("\n");
         SignedNote note = SignedNote.parse(log.checkpoint(7).text() + "\n" + cosigned.body());
-        assertThat(witness.key().on(note)).isInstanceOf(WitnessKey.Finding.Cosigned.class);
+        assertThat(witness.key().verify(note)).isInstanceOf(WitnessKey.CosignatureStatus.Cosigned.class);
 
         HttpResponse<String> conflict = post(log.request(3, 9));
         assertThat(conflict.statusCode()).isEqualTo(409);
@@ -78,21 +78,21 @@ class WitnessServerTest {
         assertThat(conflict.body()).isEqualTo("7\n");
 
         assertThat(post("old".getBytes(StandardCharsets.UTF_8)).statusCode()).isEqualTo(400);
-        assertThat(post(SampleLog.request(9, List.of(), log.checkpoint(8))).statusCode())
+        assertThat(post(ForkableLogFixture.request(9, List.of(), log.checkpoint(8))).statusCode())
                 .isEqualTo(400);
-        LogKey thief = LogKey.open(temp.resolve("thief.p12"), SampleLog.ORIGIN);
+        LogSigningKeys attacker = LogSigningKeys.open(temp.resolve("thief.p12"), ForkableLogFixture.ORIGIN);
         SignedNote stolen = SignedNote.parse(
-                thief.sign(log.head(9), Clock.systemUTC().instant()).note());
-        assertThat(post(SampleLog.request(7, log.proof(7, 9), stolen)).statusCode())
+                attacker.sign(log.head(9), Clock.systemUTC().instant()).note());
+        assertThat(post(ForkableLogFixture.request(7, log.proof(7, 9), stolen)).statusCode())
                 .isEqualTo(403);
-        LogKey other = LogKey.open(temp.resolve("other.p12"), "other.example");
+        LogSigningKeys other = LogSigningKeys.open(temp.resolve("other.p12"), "other.example");
         SignedNote unknown = SignedNote.parse(
                 other.sign(log.head(9), Clock.systemUTC().instant()).note());
-        assertThat(post(SampleLog.request(0, List.of(), unknown)).statusCode()).isEqualTo(404);
-        assertThat(post(SampleLog.request(7, List.of(), log.checkpoint(9))).statusCode())
+        assertThat(post(ForkableLogFixture.request(0, List.of(), unknown)).statusCode()).isEqualTo(404);
+        assertThat(post(ForkableLogFixture.request(7, List.of(), log.checkpoint(9))).statusCode())
                 .isEqualTo(422);
         HttpResponse<String> split =
-                post(SampleLog.request(7, List.of(), log.lie().checkpoint(7)));
+                post(ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
         assertThat(split.statusCode()).as("the same size with another root").isEqualTo(409);
         assertThat(split.headers().firstValue("Content-Type")).contains("text/x.tlog.size");
         assertThat(split.body()).isEqualTo("7\n");
@@ -100,11 +100,11 @@ class WitnessServerTest {
 
     @Test
     void whatWasCosignedLastIsServedByTheHashOfTheOrigin() throws Exception {
-        String path = "/" + Witness.originHash(SampleLog.ORIGIN) + "/checkpoint";
+        String path = "/" + Witness.originHash(ForkableLogFixture.ORIGIN) + "/checkpoint";
         assertThat(get(path).statusCode()).isEqualTo(404);
         post(log.request(0, 7));
         assertThat(get(path).body())
-                .isEqualTo(witness.newest(SampleLog.ORIGIN).orElseThrow().render());
+                .isEqualTo(witness.latestCheckpoint(ForkableLogFixture.ORIGIN).orElseThrow().render());
         assertThat(get("/" + Witness.originHash("other") + "/checkpoint").statusCode())
                 .isEqualTo(404);
         assertThat(get("/witness.vkey").body()).isEqualTo(witness.key().text() + "\n");
@@ -113,33 +113,33 @@ class WitnessServerTest {
     }
 
     @Test
-    void theStatusNamesEachSplitView() throws Exception {
+    void statusNamesEachSplitView() throws Exception {
         post(log.request(0, 7));
         assertThat(get("/status").body()).contains("size 7").doesNotContain("split-view");
-        post(SampleLog.request(7, List.of(), log.lie().checkpoint(7)));
+        post(ForkableLogFixture.request(7, List.of(), log.fork().checkpoint(7)));
         assertThat(get("/status").body())
-                .contains("split-view " + SampleLog.ORIGIN + " 7-"
-                        + log.lie().head(7).root().hex().substring(0, 16));
+                .contains("split-view " + ForkableLogFixture.ORIGIN + " 7-"
+                        + log.fork().head(7).root().hex().substring(0, 16));
     }
 
     @Test
-    void theStatusSaysSinceWhenAPeerWasNotCompared() throws Exception {
+    void statusSaysSinceWhenAPeerWasNotCompared() throws Exception {
         Instant noon = Instant.parse("2026-11-24T12:00:00Z");
         URI peer = URI.create("http://peer.example");
-        Comparisons comparisons = witness.comparisons();
-        comparisons.expect(List.of(peer), noon.minusSeconds(5));
+        PeerComparisonTracker comparisons = witness.comparisons();
+        comparisons.register(List.of(peer), noon.minusSeconds(5));
         assertThat(get("/status").body()).contains("\nnot-compared http://peer.example since 2026-11-24T11:59:55Z\n");
-        comparisons.note(new PeerComparison.Found.Same(peer, 7), noon);
+        comparisons.record(new SplitViewDetector.Result.Consistent(peer, 7), noon);
         assertThat(get("/status").body())
                 .contains("\ncompared http://peer.example entries 7 last-compared 2026-11-24T12:00:00Z");
-        comparisons.note(new PeerComparison.Found.Unreadable(peer, "gone"), noon.plusSeconds(10));
-        comparisons.note(new PeerComparison.Found.Nothing(peer), noon.plusSeconds(20));
+        comparisons.record(new SplitViewDetector.Result.Unreadable(peer, "gone"), noon.plusSeconds(10));
+        comparisons.record(new SplitViewDetector.Result.NoCheckpoint(peer), noon.plusSeconds(20));
         assertThat(get("/status").body())
                 .contains("\nnot-compared http://peer.example since 2026-11-24T12:00:10Z"
                         + " last-compared 2026-11-24T12:00:00Z");
-        comparisons.note(new PeerComparison.Found.Same(peer, 9), noon.plusSeconds(30));
+        comparisons.record(new SplitViewDetector.Result.Consistent(peer, 9), noon.plusSeconds(30));
         assertThat(get("/status").body()).doesNotContain("not-compared");
-        comparisons.note(new PeerComparison.Found.Contradiction(peer, 9, 9), noon.plusSeconds(40));
+        comparisons.record(new SplitViewDetector.Result.Fork(peer, 9, 9), noon.plusSeconds(40));
         assertThat(get("/status").body())
                 .contains("\ncontradicted http://peer.example last-compared 2026-11-24T12:00:40Z")
                 .doesNotContain("\ncompared");
@@ -147,15 +147,15 @@ class WitnessServerTest {
 
     /** Each request costs a disk read, so requests are rate-limited per address. */
     @Test
-    void whoAsksForTooManyCertificatesIsToldToWait() throws Exception {
-        String path = "/" + Witness.originHash(SampleLog.ORIGIN) + "/certificates/" + "0".repeat(64);
-        HttpResponse<String> answer = get(path);
-        assertThat(answer.statusCode()).isEqualTo(404);
-        for (int i = 0; i < 5_000 && answer.statusCode() == 404; i++) {
-            answer = get(path);
+    void certificateRequestsAreRateLimited() throws Exception {
+        String path = "/" + Witness.originHash(ForkableLogFixture.ORIGIN) + "/certificates/" + "0".repeat(64);
+        HttpResponse<String> response = get(path);
+        assertThat(response.statusCode()).isEqualTo(404);
+        for (int i = 0; i < 5_000 && response.statusCode() == 404; i++) {
+            response = get(path);
         }
-        assertThat(answer.statusCode()).isEqualTo(429);
-        assertThat(answer.headers().firstValue("Retry-After")).contains("1");
+        assertThat(response.statusCode()).isEqualTo(429);
+        assertThat(response.headers().firstValue("Retry-After")).contains("1");
         assertThat(get("/witness.vkey").statusCode()).isEqualTo(200);
     }
 
@@ -164,101 +164,101 @@ class WitnessServerTest {
      * legitimately reset the connection before it reads the response.
      */
     @Test
-    void aRequestWithoutEndIsCutOff() throws Exception {
-        Map<String, String> before = kept();
+    void requestWithoutEndIsCutOff() throws Exception {
+        Map<String, String> before = readWitnessFiles();
         try (Socket endless = new Socket("127.0.0.1", server.port())) {
-            endless.setSoTimeout(PATIENCE_MILLIS);
+            endless.setSoTimeout(TIMEOUT_MILLIS);
             OutputStream request = endless.getOutputStream();
             request.write("POST /add-checkpoint HTTP/1.1\r\nHost: witness\r\nContent-Length: 999999999999\r\n\r\n"
                     .getBytes(StandardCharsets.US_ASCII));
-            request.write(Arrays.copyOf(log.request(0, 7), AddCheckpoint.MAX_BYTES + 1));
+            request.write(Arrays.copyOf(log.request(0, 7), AddCheckpointRequest.MAX_BYTES + 1));
             request.flush();
-            BufferedReader answer =
+            BufferedReader response =
                     new BufferedReader(new InputStreamReader(endless.getInputStream(), StandardCharsets.UTF_8));
-            assertThat(answer.readLine()).startsWith("HTTP/1.1 400 ");
+            assertThat(response.readLine()).startsWith("HTTP/1.1 400 ");
         }
-        assertThat(kept()).isEqualTo(before);
-        assertThat(witness.newest(SampleLog.ORIGIN)).isEmpty();
+        assertThat(readWitnessFiles()).isEqualTo(before);
+        assertThat(witness.latestCheckpoint(ForkableLogFixture.ORIGIN)).isEmpty();
         assertThat(post(log.request(0, 7)).statusCode()).isEqualTo(200);
-        assertThat(kept()).isNotEqualTo(before);
+        assertThat(readWitnessFiles()).isNotEqualTo(before);
     }
 
     /** Returns the content of the witness's files by path. */
-    private Map<String, String> kept() throws IOException {
-        Map<String, String> kept = new TreeMap<>();
+    private Map<String, String> readWitnessFiles() throws IOException {
+        Map<String, String> contents = new TreeMap<>();
         try (Stream<Path> files = Files.walk(temp.resolve("witness"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                kept.put(file.toString(), HexFormat.of().formatHex(Files.readAllBytes(file)));
+                contents.put(file.toString(), HexFormat.of().formatHex(Files.readAllBytes(file)));
             }
         }
-        return kept;
+        return contents;
     }
 
     /** The client side: the log learns the witness's size from a 409, and accepts only that witness's line. */
     @Test
-    void aLogBringsAWitnessOfOthersUpToDate() throws Exception {
+    void logUpdatesARemoteWitness() throws Exception {
         post(log.request(0, 3));
         Checkpoint checkpoint = checkpoint(9);
-        try (Cosigning cosigning = asking(Duration.ofHours(1))) {
-            cosigning.offer(checkpoint, view());
-            Checkpoint cosigned = cosigning.cosigned(9, Duration.ofSeconds(60)).orElseThrow();
+        try (CosignatureCollector collector = createCollector(Duration.ofHours(1))) {
+            collector.offer(checkpoint, view());
+            Checkpoint cosigned = collector.awaitCosigned(9, Duration.ofSeconds(60)).orElseThrow();
             SignedNote note = SignedNote.parse(cosigned.note());
             assertThat(note.signatures()).hasSize(2);
-            assertThat(witness.key().on(note)).isInstanceOf(WitnessKey.Finding.Cosigned.class);
-            assertThat(cosigning.status().getFirst().trouble()).isEmpty();
+            assertThat(witness.key().verify(note)).isInstanceOf(WitnessKey.CosignatureStatus.Cosigned.class);
+            assertThat(collector.status().getFirst().failure()).isEmpty();
 
-            cosigning.offer(checkpoint(10), view());
-            assertThat(cosigning.cosigned(10, Duration.ofSeconds(60)))
+            collector.offer(checkpoint(10), view());
+            assertThat(collector.awaitCosigned(10, Duration.ofSeconds(60)))
                     .as("who waits need not sit out the pause")
                     .isPresent();
         }
     }
 
-    private Cosigning asking(Duration pace) {
-        RemoteWitness remote = new RemoteWitness(new Web(), address(""), witness.key());
-        return Cosigning.of(
-                SampleLog.ORIGIN,
+    private CosignatureCollector createCollector(Duration interval) {
+        HttpWitnessClient remote = new HttpWitnessClient(new BoundedHttpClient(), address(""), witness.key());
+        return CosignatureCollector.start(
+                ForkableLogFixture.ORIGIN,
                 List.of(remote),
                 List.of(),
-                keys -> SealingRule.open(temp.resolve("sealing.policy"), SampleLog.ORIGIN, keys, true),
+                keys -> CertificationPolicyFile.open(temp.resolve("sealing.policy"), ForkableLogFixture.ORIGIN, keys, true),
                 Optional.empty(),
-                pace);
+                interval);
     }
 
     /** Otherwise receipts would be issued under a key that may have been stolen. */
     @Test
-    void whatIsCosignedAfterItsKeyHasEndedIsNotShown() throws Exception {
-        try (Cosigning cosigning = asking(Cosigning.PACE)) {
-            cosigning.signedWith(List.of(
-                    LogKey.open(temp.resolve("next.p12"), SampleLog.ORIGIN).verifierKey()));
+    void cosignatureOfAnExpiredKeyIsNotShown() throws Exception {
+        try (CosignatureCollector collector = createCollector(CosignatureCollector.MIN_INTERVAL)) {
+            collector.setLogKeys(List.of(
+                    LogSigningKeys.open(temp.resolve("next.p12"), ForkableLogFixture.ORIGIN).verifierKey()));
             for (int size : new int[] {8, 9}) { // the second round starts after the first has finished
-                cosigning.offer(checkpoint(size), view());
+                collector.offer(checkpoint(size), view());
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-                while (cosigning.status().getFirst().head().size() < size) {
+                while (collector.status().getFirst().head().size() < size) {
                     assertThat(System.nanoTime()).as("the witness has signed").isLessThan(end);
                     TimeUnit.MILLISECONDS.sleep(10);
                 }
             }
-            assertThat(cosigning.cosigned(0, Duration.ZERO)).isEmpty();
+            assertThat(collector.awaitCosigned(0, Duration.ZERO)).isEmpty();
         }
     }
 
     @Test
-    void aWitnessThatAnswersUnderAnotherKeyIsNotBelieved() throws Exception {
+    void responseSignedWithAnotherKeyIsRejected() throws Exception {
         WitnessKey expected = new WitnessKey("w.example", new byte[32]);
-        RemoteWitness remote = new RemoteWitness(new Web(), address(""), expected);
-        AddCheckpoint request = AddCheckpoint.of(0, List.of(), log.checkpoint(3));
-        assertThatThrownBy(() -> remote.ask(request))
+        HttpWitnessClient remote = new HttpWitnessClient(new BoundedHttpClient(), address(""), expected);
+        AddCheckpointRequest request = AddCheckpointRequest.of(0, List.of(), log.checkpoint(3));
+        assertThatThrownBy(() -> remote.addCheckpoint(request))
                 .isInstanceOf(LedgerException.Unavailable.class)
                 .hasMessageContaining("no signature by w.example");
         server.close();
-        assertThatThrownBy(() -> remote.ask(request)).isInstanceOf(LedgerException.Unavailable.class);
+        assertThatThrownBy(() -> remote.addCheckpoint(request)).isInstanceOf(LedgerException.Unavailable.class);
     }
 
     private Checkpoint checkpoint(int size) {
         SignedNote note = log.checkpoint(size);
         return new Checkpoint(
-                SampleLog.ORIGIN, log.head(size), Clock.systemUTC().instant(), note.render());
+                ForkableLogFixture.ORIGIN, log.head(size), Clock.systemUTC().instant(), note.render());
     }
 
     private LogView view() {

@@ -9,13 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.chancery.engine.Dispatch;
+import org.chancery.engine.CityCaseService;
 import org.chancery.engine.TextHash;
-import org.chancery.engine.backtest.Question;
-import org.chancery.engine.conformance.Decision;
-import org.chancery.perf.Sizes;
-import org.chancery.twin.DryRun;
-import org.chancery.twin.Entity;
+import org.chancery.engine.backtest.StandaloneDecisionEvaluator;
+import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.perf.BenchArguments;
+import org.chancery.twin.AlertDryRun;
+import org.chancery.twin.CityEntity;
 import org.chancery.twin.SyntheticCity;
 
 /**
@@ -26,12 +26,12 @@ import org.chancery.twin.SyntheticCity;
 public final class AlertsBench {
 
     /** @param nanos the CPU time spent in the twin's code */
-    record Result(Score score, long readings, long nanos) {}
+    record Result(AlertScorecard score, long readings, long nanos) {}
 
     private AlertsBench() {}
 
     public static void run(String[] arguments) {
-        List<Integer> sizes = Sizes.of("alerts [DAYS [SEED [DEVICES]]]", arguments, 7, 1, 400);
+        List<Integer> sizes = BenchArguments.parse("alerts [DAYS [SEED [DEVICES]]]", arguments, 7, 1, 400);
         Result result = run(sizes.get(0), sizes.get(1), sizes.get(2));
         System.out.printf(
                 "%d days, seed %d, %d devices, %,d readings%n",
@@ -44,31 +44,31 @@ public final class AlertsBench {
 
     static Result run(int days, long seed, int devices) {
         Random random = new Random(seed);
-        List<Entity> town = SyntheticCity.entities(seed, devices);
-        List<Episode> episodes = Episode.of(town, days, random);
-        Days reports = new Days(town, episodes, random);
-        DryRun twin = new DryRun(town, AlertsBench::shipped, Days.ZONE, Days.START);
-        Score score = new Score(episodes);
+        List<CityEntity> city = SyntheticCity.entities(seed, devices);
+        List<LabelledEpisode> episodes = LabelledEpisode.generate(city, days, random);
+        LabelledReadingGenerator reports = new LabelledReadingGenerator(city, episodes, random);
+        AlertDryRun twin = new AlertDryRun(city, AlertsBench::evaluateShippedTable, LabelledReadingGenerator.ZONE, LabelledReadingGenerator.START);
+        AlertScorecard score = new AlertScorecard(episodes);
         ThreadMXBean time = ManagementFactory.getThreadMXBean();
         long readings = 0;
         long nanos = 0;
-        for (long second = 0; second < (long) days * Episode.DAY; second += Days.STEP) {
-            Days.Messages sent = reports.at(second);
+        for (long second = 0; second < (long) days * LabelledEpisode.DAY; second += LabelledReadingGenerator.STEP_SECONDS) {
+            LabelledReadingGenerator.Messages sent = reports.messagesAt(second);
             readings += sent.readings().size();
             long before = time.getCurrentThreadCpuTime();
-            List<DryRun.Alert> standing = twin.step(Days.START.plusSeconds(second), sent.readings(), sent.faults());
+            List<AlertDryRun.Alert> active = twin.step(LabelledReadingGenerator.START.plusSeconds(second), sent.readings(), sent.faults());
             nanos += time.getCurrentThreadCpuTime() - before;
-            score.note(second, standing);
+            score.record(second, active);
         }
         return new Result(score, readings, nanos);
     }
 
-    /** Evaluates a shipped table, like {@link Dispatch#decide}. */
-    private static Dispatch.Answer shipped(String decision, Map<String, Object> inputs) {
+    /** Evaluates a shipped table, like {@link CityCaseService#evaluateDecision}. */
+    private static CityCaseService.DecisionResult evaluateShippedTable(String decision, Map<String, Object> inputs) {
         try (InputStream in = AlertsBench.class.getResourceAsStream("/decisions/" + decision + ".dmn")) {
             byte[] file = in.readAllBytes();
-            return new Question(Decision.read(file).get(decision), inputs)
-                    .answer(1, TextHash.of(new String(file, StandardCharsets.UTF_8)));
+            return new StandaloneDecisionEvaluator(DmnDecision.read(file).get(decision), inputs)
+                    .evaluate(1, TextHash.of(new String(file, StandardCharsets.UTF_8)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

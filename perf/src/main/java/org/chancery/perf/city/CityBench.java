@@ -13,23 +13,23 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.engine.Alerts.Alert;
-import org.chancery.engine.Cases;
-import org.chancery.engine.Dispatch.Effect;
-import org.chancery.ledger.Judgement;
-import org.chancery.perf.Machine;
-import org.chancery.perf.Sizes;
-import org.chancery.perf.faults.Victims;
-import org.chancery.twin.Entity;
-import org.chancery.twin.Forecasts;
-import org.chancery.twin.Mischief;
-import org.chancery.twin.Order;
+import org.chancery.engine.AlertService.Alert;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.CityCaseService.Effect;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.perf.MachineInfo;
+import org.chancery.perf.BenchArguments;
+import org.chancery.perf.faults.ChildJvms;
+import org.chancery.twin.CityEntity;
+import org.chancery.twin.TrafficForecastService;
+import org.chancery.twin.FaultInjection;
+import org.chancery.twin.DeviceCommand;
 import org.chancery.twin.SimulatedCity;
 import org.chancery.twin.SimulatedCity.Setup;
 import org.chancery.twin.SimulatedCity.Trip;
-import org.chancery.twin.SimulatedCity.Way;
+import org.chancery.twin.SimulatedCity.TripType;
 import org.chancery.twin.SyntheticCity;
-import org.chancery.twin.Terms;
+import org.chancery.twin.CityVocabulary;
 
 /**
  * {@code bench city [SEEDS [FIRST]]}: measures the closed control loop on SUMO. Each seed runs three times: congested
@@ -41,211 +41,211 @@ public final class CityBench {
 
     private static final Duration HOUR = Duration.ofHours(1);
     private static final int SENSORS = 300;
-    private static final double LEAST_GAIN = 0.30;
-    private static final double MOST_HARM = 0.05;
+    private static final double MIN_GAIN = 0.30;
+    private static final double MAX_HARM = 0.05;
 
-    private final Path folder;
-    private final Plot plot = new Plot();
-    private final List<String> missed = new ArrayList<>();
+    private final Path directory;
+    private final TripTimeChart chart = new TripTimeChart();
+    private final List<String> missedTargets = new ArrayList<>();
 
-    private CityBench(Path folder) {
-        this.folder = folder;
+    private CityBench(Path directory) {
+        this.directory = directory;
     }
 
     public static void run(String[] arguments) throws Exception {
-        List<Integer> sizes = Sizes.of("city [SEEDS [FIRST]]", arguments, 5, 1);
+        List<Integer> sizes = BenchArguments.parse("city [SEEDS [FIRST]]", arguments, 5, 1);
         CityBench bench = new CityBench(Files.createTempDirectory("chancery-bench-city"));
-        System.out.println(Machine.told(bench.folder));
+        System.out.println(MachineInfo.describe(bench.directory));
         try {
             for (long seed = sizes.get(1); seed < sizes.get(1) + sizes.get(0); seed++) {
-                bench.congested(seed);
-                bench.calm(seed);
+                bench.runCongested(seed);
+                bench.runCalm(seed);
             }
-            bench.lying(sizes.get(1));
-            bench.refusing(sizes.get(1));
+            bench.runWithFaultyDevices(sizes.get(1));
+            bench.runWithRejectingSignal(sizes.get(1));
         } finally {
-            Victims.delete(bench.folder);
+            ChildJvms.deleteRecursively(bench.directory);
         }
-        Path picture = Files.createDirectories(Path.of("target")).resolve("city.svg");
+        Path chartFile = Files.createDirectories(Path.of("target")).resolve("city.svg");
         System.out.println(
-                "The plot is " + Files.writeString(picture, bench.plot.svg()).toAbsolutePath());
-        System.out.println(bench.missed.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", bench.missed));
-        System.exit(bench.missed.isEmpty() ? 0 : 1);
+                "The plot is " + Files.writeString(chartFile, bench.chart.toSvg()).toAbsolutePath());
+        System.out.println(bench.missedTargets.isEmpty() ? "Every aim is met." : "Missed: " + String.join("; ", bench.missedTargets));
+        System.exit(bench.missedTargets.isEmpty() ? 0 : 1);
     }
 
-    private void congested(long seed) throws Exception {
-        List<Trip> without = unwatched(setup(seed, true));
-        try (Morning morning = new Morning(setup(seed, true), fresh())) {
-            morning.run(HOUR, () -> false);
-            List<Trip> with = ofTheHour(morning.town());
-            plot.add(without, with);
+    private void runCongested(long seed) throws Exception {
+        List<Trip> without = runBaseline(setup(seed, true));
+        try (ClosedLoopRun scenario = new ClosedLoopRun(setup(seed, true), newRunDirectory())) {
+            scenario.run(HOUR, () -> false);
+            List<Trip> with = measuredTrips(scenario.city());
+            chart.add(without, with);
             System.out.printf("Seed %d, congested%n", seed);
-            aim(change("along the corridor", Way.CORRIDOR, without, with) <= -LEAST_GAIN, seed, "corridor");
-            aim(change("across it", Way.CROSS, without, with) <= MOST_HARM, seed, "cross traffic");
-            change("by bus", Way.BUS, without, with);
-            Optional<Alert> jam = morning.jams()
+            checkTarget(reportChange("along the corridor", TripType.CORRIDOR, without, with) <= -MIN_GAIN, seed, "corridor");
+            checkTarget(reportChange("across it", TripType.CROSS, without, with) <= MAX_HARM, seed, "cross traffic");
+            reportChange("by bus", TripType.BUS, without, with);
+            Optional<Alert> jam = scenario.jams()
                     .filter(alert -> alert.caseNumber().isPresent())
                     .findFirst();
-            aim(jam.isPresent(), seed, "no case");
+            checkTarget(jam.isPresent(), seed, "no case");
             if (jam.isPresent()) {
-                morning.run(
+                scenario.run(
                         HOUR.multipliedBy(3),
-                        () -> morning.open("ctt").findAny().isEmpty());
-                aim(isOnTheLedger(morning, jam.get()), seed, "ledger");
+                        () -> scenario.openCases("ctt").findAny().isEmpty());
+                checkTarget(verifyLedger(scenario, jam.get()), seed, "ledger");
             }
         }
     }
 
-    private List<Trip> unwatched(Setup setup) throws IOException {
-        CityClock clock = new CityClock();
-        try (SimulatedCity town = SimulatedCity.alone(setup, fresh(), clock)) {
-            if (town.source() != Forecasts.Source.SIMULATION) {
+    private List<Trip> runBaseline(Setup setup) throws IOException {
+        SteppedClock clock = new SteppedClock();
+        try (SimulatedCity city = SimulatedCity.standalone(setup, newRunDirectory(), clock)) {
+            if (city.source() != TrafficForecastService.Source.SIMULATION) {
                 throw new IllegalStateException("This bench needs SUMO: apt install sumo");
             }
             for (int second = 0; second < HOUR.toSeconds(); second++) {
                 clock.tick();
-                town.step();
+                city.step();
             }
-            return ofTheHour(town);
+            return measuredTrips(city);
         }
     }
 
-    private static List<Trip> ofTheHour(SimulatedCity town) {
-        return town.trips().stream().filter(trip -> !trip.setOut().isNegative()).toList();
+    private static List<Trip> measuredTrips(SimulatedCity city) {
+        return city.trips().stream().filter(trip -> !trip.departure().isNegative()).toList();
     }
 
-    private static double change(String name, Way way, List<Trip> without, List<Trip> with) {
-        double before = Trip.mean(without, way);
-        double after = Trip.mean(with, way);
+    private static double reportChange(String name, TripType type, List<Trip> without, List<Trip> with) {
+        double before = Trip.meanSeconds(without, type);
+        double after = Trip.meanSeconds(with, type);
         System.out.printf(
                 "  %-19s %4.0f s without action, %4.0f s with: %+5.1f %% (%d trips)%n",
                 name,
                 before,
                 after,
                 100 * (after / before - 1),
-                with.stream().filter(trip -> trip.way() == way).count());
+                with.stream().filter(trip -> trip.type() == type).count());
         return after / before - 1;
     }
 
-    private static boolean isOnTheLedger(Morning morning, Alert jam) {
+    private static boolean verifyLedger(ClosedLoopRun scenario, Alert jam) {
         String number = jam.caseNumber().orElseThrow();
-        List<Order> ends = morning.mirror().orders(number).stream()
-                .filter(order -> order.stage().isLast())
+        List<DeviceCommand> finalStages = scenario.readModel().commands(number).stream()
+                .filter(command -> command.stage().isFinal())
                 .toList();
-        long confirmed = ends.stream()
-                .filter(order -> order.stage() == Order.Stage.CONFIRMED)
+        long confirmed = finalStages.stream()
+                .filter(command -> command.stage() == DeviceCommand.Stage.CONFIRMED)
                 .count();
-        Optional<Effect> effect = morning.engine().controlRoom().dispatch().effects(Cases.MOST).stream()
-                .filter(told -> told.caseNumber().equals(number))
+        Optional<Effect> effect = scenario.engine().city().cityCases().effects(CaseService.MAX_RESULTS).stream()
+                .filter(published -> published.caseNumber().equals(number))
                 .findFirst();
-        List<Judgement> objections = morning.objections();
+        List<ConformanceFinding> findings = scenario.conformanceFindings();
         System.out.printf(
                 "  alert after %d s, first order confirmed after %s s; %d of %d orders read back (%s)%n",
-                morning.since(jam.raised()).toSeconds(),
-                ends.stream()
+                scenario.elapsedAt(jam.raised()).toSeconds(),
+                finalStages.stream()
                         .findFirst()
-                        .map(order -> "" + morning.since(order.at()).toSeconds())
+                        .map(command -> "" + scenario.elapsedAt(command.at()).toSeconds())
                         .orElse("-"),
                 confirmed,
-                ends.size(),
-                ends.stream().map(Order::value).distinct().collect(Collectors.joining(", ")));
+                finalStages.size(),
+                finalStages.stream().map(DeviceCommand::value).distinct().collect(Collectors.joining(", ")));
         System.out.printf(
                 "  %s: %d records; %s; the judge objects to %s%n",
                 number,
-                morning.engine().cases().trail(Morning.AUDITOR, number).stream()
-                        .map(Cases.Step::leaf)
+                scenario.engine().cases().auditTrail(ClosedLoopRun.AUDITOR, number).stream()
+                        .map(CaseService.Step::leaf)
                         .distinct()
                         .count(),
-                effect.map(told ->
+                effect.map(published ->
                                 "closed after %d min, publishing %.0f s before and %.0f s after (forecast without action: %.0f s) in record %d"
                                         .formatted(
-                                                morning.since(told.at()).toMinutes(),
-                                                told.before(),
-                                                told.after(),
-                                                told.without().orElse(Double.NaN),
-                                                told.leaf()))
+                                                scenario.elapsedAt(published.at()).toMinutes(),
+                                                published.before(),
+                                                published.after(),
+                                                published.baseline().orElse(Double.NaN),
+                                                published.leaf()))
                         .orElse("no effect published"),
-                objections.isEmpty() ? "nothing" : objections);
-        return confirmed > 0 && confirmed == ends.size() && effect.isPresent() && objections.isEmpty();
+                findings.isEmpty() ? "nothing" : findings);
+        return confirmed > 0 && confirmed == finalStages.size() && effect.isPresent() && findings.isEmpty();
     }
 
-    private void calm(long seed) throws Exception {
-        try (Morning morning = new Morning(setup(seed, false), fresh())) {
-            morning.run(HOUR, () -> false);
-            System.out.printf("Seed %d, calm: alerts %s%n", seed, rules(morning));
-            aim(morning.jams().findAny().isEmpty(), seed, "an alert without a jam");
+    private void runCalm(long seed) throws Exception {
+        try (ClosedLoopRun scenario = new ClosedLoopRun(setup(seed, false), newRunDirectory())) {
+            scenario.run(HOUR, () -> false);
+            System.out.printf("Seed %d, calm: alerts %s%n", seed, raisedRules(scenario));
+            checkTarget(scenario.jams().findAny().isEmpty(), seed, "an alert without a jam");
         }
     }
 
     /** Runs with four faulty devices: one fakes a jam, one is stuck, one backdates its reports, and one is replayed. */
-    private void lying(long seed) throws Exception {
-        List<String> entries = devices(seed, it -> it.value(Terms.ENTRY).equals(Optional.of(true)));
-        try (Morning morning = new Morning(setup(seed, false), fresh())) {
-            morning.run(Duration.ofMinutes(5), () -> false);
-            morning.town().suffer(new Mischief.Spoofed(entries.getFirst(), Map.of(Terms.OCCUPANCY, 80.0)));
-            morning.town().suffer(new Mischief.Stuck(entries.getLast()));
-            List<String> stations = devices(seed, it -> it.type().equals(Terms.AIR_STATION));
-            morning.town().suffer(new Mischief.ClockShifted(stations.getFirst(), Duration.ofHours(-2)));
-            morning.town().suffer(new Mischief.Replayed(stations.getLast()));
-            morning.run(Duration.ofMinutes(30), () -> false);
+    private void runWithFaultyDevices(long seed) throws Exception {
+        List<String> entries = devices(seed, it -> it.value(CityVocabulary.ENTRY).equals(Optional.of(true)));
+        try (ClosedLoopRun scenario = new ClosedLoopRun(setup(seed, false), newRunDirectory())) {
+            scenario.run(Duration.ofMinutes(5), () -> false);
+            scenario.city().inject(new FaultInjection.Spoofed(entries.getFirst(), Map.of(CityVocabulary.OCCUPANCY, 80.0)));
+            scenario.city().inject(new FaultInjection.Stuck(entries.getLast()));
+            List<String> stations = devices(seed, it -> it.type().equals(CityVocabulary.AIR_STATION));
+            scenario.city().inject(new FaultInjection.ClockShifted(stations.getFirst(), Duration.ofHours(-2)));
+            scenario.city().inject(new FaultInjection.Replayed(stations.getLast()));
+            scenario.run(Duration.ofMinutes(30), () -> false);
             long actions =
-                    Stream.concat(morning.open("ctt"), morning.open("cte")).count()
-                            + morning.jams().count();
+                    Stream.concat(scenario.openCases("ctt"), scenario.openCases("cte")).count()
+                            + scenario.jams().count();
             System.out.printf(
                     "Seed %d, calm, four devices lie: alerts %s; %d about traffic or air%n",
-                    seed, rules(morning), actions);
+                    seed, raisedRules(scenario), actions);
             Set<String> reasons = Set.of("spoofed", "replayed", "clock-shifted", "stuck");
-            aim(actions == 0 && rules(morning).containsAll(reasons), seed, "lies");
+            checkTarget(actions == 0 && raisedRules(scenario).containsAll(reasons), seed, "lies");
         }
     }
 
-    private void refusing(long seed) throws Exception {
+    private void runWithRejectingSignal(long seed) throws Exception {
         String signal = devices(
                         seed,
-                        it -> it.type().equals(Terms.SIGNAL)
-                                && !it.links(Terms.ON_CORRIDOR).isEmpty())
+                        it -> it.type().equals(CityVocabulary.SIGNAL)
+                                && !it.links(CityVocabulary.ON_CORRIDOR).isEmpty())
                 .getFirst();
-        try (Morning morning = new Morning(setup(seed, true), fresh())) {
-            morning.town().suffer(new Mischief.Refusing(signal));
+        try (ClosedLoopRun scenario = new ClosedLoopRun(setup(seed, true), newRunDirectory())) {
+            scenario.city().inject(new FaultInjection.Rejecting(signal));
             BooleanSupplier handedOver =
-                    () -> morning.open("ctt").anyMatch(open -> open.tokens().contains("mend"));
-            morning.run(HOUR, handedOver);
-            Optional<Order> order =
-                    Optional.ofNullable(morning.mirror().now().desired(signal).get(Terms.PROGRAMME));
+                    () -> scenario.openCases("ctt").anyMatch(open -> open.tokens().contains("mend"));
+            scenario.run(HOUR, handedOver);
+            Optional<DeviceCommand> command =
+                    Optional.ofNullable(scenario.readModel().now().desired(signal).get(CityVocabulary.PROGRAMME));
             System.out.printf(
                     "Seed %d, congested, a signal refuses: %s; the case stands at %s; %d inspection opened%n",
                     seed,
-                    order.map(last -> last.stage() + " (" + last.reason() + ")").orElse("no order"),
-                    morning.open("ctt").flatMap(open -> open.tokens().stream()).toList(),
-                    morning.open("iot")
+                    command.map(last -> last.stage() + " (" + last.reason() + ")").orElse("no order"),
+                    scenario.openCases("ctt").flatMap(open -> open.tokens().stream()).toList(),
+                    scenario.openCases("iot")
                             .filter(open -> open.subject().equals(signal))
                             .count());
-            aim(handedOver.getAsBoolean(), seed, "refusal");
+            checkTarget(handedOver.getAsBoolean(), seed, "refusal");
         }
     }
 
-    private static List<String> devices(long seed, Predicate<Entity> wanted) {
+    private static List<String> devices(long seed, Predicate<CityEntity> filter) {
         return SyntheticCity.entities(seed, SENSORS).stream()
-                .filter(wanted)
-                .map(Entity::id)
+                .filter(filter)
+                .map(CityEntity::id)
                 .toList();
     }
 
-    private static List<String> rules(Morning morning) {
-        return morning.alerts().stream().map(Alert::rule).toList();
+    private static List<String> raisedRules(ClosedLoopRun scenario) {
+        return scenario.alerts().stream().map(Alert::rule).toList();
     }
 
     private static Setup setup(long seed, boolean congested) {
         return new Setup(seed, SENSORS, congested, false);
     }
 
-    private Path fresh() throws IOException {
-        return Files.createTempDirectory(folder, "run");
+    private Path newRunDirectory() throws IOException {
+        return Files.createTempDirectory(directory, "run");
     }
 
-    private void aim(boolean met, long seed, String what) {
+    private void checkTarget(boolean met, long seed, String target) {
         if (!met) {
-            missed.add("seed " + seed + ": " + what);
+            missedTargets.add("seed " + seed + ": " + target);
         }
     }
 }

@@ -18,16 +18,16 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.chancery.engine.Shards;
-import org.chancery.engine.trial.PostgresServer;
-import org.chancery.perf.Machine;
-import org.chancery.perf.Sizes;
-import org.chancery.perf.Spread;
-import org.chancery.perf.faults.ClusterVictim;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.MachineInfo;
+import org.chancery.perf.BenchArguments;
+import org.chancery.perf.SampleSummary;
+import org.chancery.perf.faults.FaultTestNode;
 import org.chancery.perf.faults.FailoverBench;
-import org.chancery.perf.faults.VictimCluster;
-import org.chancery.perf.faults.Victims;
-import org.chancery.perf.gate.Variant;
+import org.chancery.perf.faults.MultiProcessCluster;
+import org.chancery.perf.faults.ChildJvms;
+import org.chancery.perf.gate.EngineVariant;
 
 /**
  * {@code ./chancery bench restart [p01|small [cases [rounds [directory [postgresql]]]]]}: measures restarts of three
@@ -41,19 +41,19 @@ import org.chancery.perf.gate.Variant;
 public final class RestartBench {
 
     private static final String USAGE = "restart [p01|small [CASES [ROUNDS [DIR [postgresql]]]]]";
-    private static final Map<String, Class<?>> PROGRAMS = Map.of("p01", LoadedNode.class, "small", ClusterVictim.class);
+    private static final Map<String, Class<?>> PROGRAMS = Map.of("p01", LoadTestNode.class, "small", FaultTestNode.class);
     private static final int CLIENTS = 8;
-    private static final int AT_WORK_SECONDS = 15;
-    private static final long ROUND_SECONDS = 30;
+    private static final int LOAD_SECONDS = 15;
+    private static final long SCAN_PERIOD_SECONDS = 30;
     private static final int BATCH = 1_000;
 
-    private final VictimCluster cluster;
+    private final MultiProcessCluster cluster;
     private final int cases;
 
     /** Starts above the serial numbers of earlier runs. */
     private final AtomicLong serial = new AtomicLong(System.currentTimeMillis() * 10);
 
-    private RestartBench(VictimCluster cluster, int cases) {
+    private RestartBench(MultiProcessCluster cluster, int cases) {
         this.cluster = cluster;
         this.cases = cases;
     }
@@ -67,37 +67,37 @@ public final class RestartBench {
             System.exit(2);
         }
         List<Integer> size =
-                Sizes.of(USAGE, Stream.of(arguments).skip(1).limit(2).toArray(String[]::new), 10_000, 3);
-        Path kept = arguments.length > 3 ? Path.of(arguments[3]) : Files.createTempDirectory("restart");
-        Path folder = Files.createDirectories(kept.toAbsolutePath().resolve(model));
-        System.out.println(Machine.told(folder));
-        List<String> settings = new ArrayList<>(Victims.keepingClasses(folder.resolve("nodes.jsa")));
-        settings.addAll(List.of("-Xmx1g", "-D" + Variant.JOBS + "=true", "-D" + Variant.BEGUN + "=" + begun(folder)));
-        Belongings.during(belongings -> {
-            VictimCluster.Program onH2 = own -> Victims.command(folder, PROGRAMS.get(model), settings, own);
-            VictimCluster.Program program = postgres ? on(belongings.open(PostgresServer::new), onH2) : onH2;
-            VictimCluster cluster = belongings.open(() -> VictimCluster.ready(folder, program));
+                BenchArguments.parse(USAGE, Stream.of(arguments).skip(1).limit(2).toArray(String[]::new), 10_000, 3);
+        Path root = arguments.length > 3 ? Path.of(arguments[3]) : Files.createTempDirectory("restart");
+        Path directory = Files.createDirectories(root.toAbsolutePath().resolve(model));
+        System.out.println(MachineInfo.describe(directory));
+        List<String> jvmOptions = new ArrayList<>(ChildJvms.classArchiveOptions(directory.resolve("nodes.jsa")));
+        jvmOptions.addAll(List.of("-Xmx1g", "-D" + EngineVariant.JOBS_PROPERTY + "=true", "-D" + EngineVariant.START_TIME_PROPERTY + "=" + firstRunStart(directory)));
+        BenchResources.runWith(resources -> {
+            MultiProcessCluster.Program onH2 = nodeArguments -> ChildJvms.command(directory, PROGRAMS.get(model), jvmOptions, nodeArguments);
+            MultiProcessCluster.Program program = postgres ? withPostgres(resources.open(PostgresServer::new), onH2) : onH2;
+            MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, program));
             RestartBench bench = new RestartBench(cluster, size.get(0));
             bench.fill();
             bench.measure(size.get(1));
             if (model.equals("p01")) {
-                bench.tamper(size.get(1));
+                bench.measureTamperDetection(size.get(1));
             }
-            Optional<WholeNode> whole = WholeNode.of(cluster).filter(any -> !postgres && model.equals("p01"));
-            if (whole.isPresent()) {
-                bench.measure(whole.get(), size.get(1));
+            Optional<ApplicationNodeLauncher> application = ApplicationNodeLauncher.of(cluster).filter(any -> !postgres && model.equals("p01"));
+            if (application.isPresent()) {
+                bench.measure(application.get(), size.get(1));
             }
-            for (int node = 0; node < VictimCluster.NODES; node++) {
+            for (int node = 0; node < MultiProcessCluster.NODES; node++) {
                 cluster.stop(node); // so that the next run need not rebuild its database
             }
         });
     }
 
     /** Gives each node an empty database on the server, which it fills from its data directory. */
-    private static VictimCluster.Program on(PostgresServer server, VictimCluster.Program program)
+    private static MultiProcessCluster.Program withPostgres(PostgresServer server, MultiProcessCluster.Program program)
             throws IOException, InterruptedException {
-        VictimCluster.Program all = program;
-        for (int node = 0; node < VictimCluster.NODES; node++) {
+        MultiProcessCluster.Program all = program;
+        for (int node = 0; node < MultiProcessCluster.NODES; node++) {
             server.createDatabase("node" + node);
             all = all.withPostgres(node, server.url("node" + node));
         }
@@ -105,8 +105,8 @@ public final class RestartBench {
     }
 
     /** Returns the start time of the first run in this directory, so that the nodes' clock never goes back. */
-    private static String begun(Path folder) throws IOException {
-        Path file = folder.resolve("begun");
+    private static String firstRunStart(Path directory) throws IOException {
+        Path file = directory.resolve("begun");
         if (!Files.exists(file)) {
             Files.writeString(file, Instant.now().toString());
         }
@@ -114,17 +114,17 @@ public final class RestartBench {
     }
 
     private void fill() throws IOException, InterruptedException, ExecutionException {
-        long begun = System.nanoTime();
+        long start = System.nanoTime();
         try (ExecutorService clients = Executors.newFixedThreadPool(CLIENTS)) {
-            for (int open = open(cluster.awaitLeader(Shards.MAIN)); open < cases; ) {
-                int leader = cluster.awaitLeader(Shards.MAIN);
-                Callable<String> filing = () -> file(leader);
-                for (Future<String> filed :
-                        clients.invokeAll(Collections.nCopies(Math.min(BATCH, cases - open), filing))) {
-                    filed.get();
+            for (int open = openCases(cluster.awaitLeader(ShardRegistry.MAIN)); open < cases; ) {
+                int leader = cluster.awaitLeader(ShardRegistry.MAIN);
+                Callable<String> submission = () -> submit(leader);
+                for (Future<String> submitted :
+                        clients.invokeAll(Collections.nCopies(Math.min(BATCH, cases - open), submission))) {
+                    submitted.get();
                     open++;
                 }
-                System.out.printf(Locale.ROOT, "%d open cases after %.0f s%n", open, since(begun));
+                System.out.printf(Locale.ROOT, "%d open cases after %.0f s%n", open, secondsSince(start));
             }
         }
     }
@@ -135,13 +135,13 @@ public final class RestartBench {
         double[] killed = new double[rounds];
         for (int round = 0; round < rounds; round++) {
             awaitAgreement();
-            int leader = cluster.awaitLeader(Shards.MAIN);
-            cluster.stop(next(leader));
-            stopped[round] = start(next(leader));
-            leader = cluster.awaitLeader(Shards.MAIN);
-            fileMore(leader);
-            promoted[round] = FailoverBench.seconds(cluster, leader, next(leader), serial.incrementAndGet());
-            killed[round] = start(leader);
+            int leader = cluster.awaitLeader(ShardRegistry.MAIN);
+            cluster.stop(nextNode(leader));
+            stopped[round] = timeStart(nextNode(leader));
+            leader = cluster.awaitLeader(ShardRegistry.MAIN);
+            submitMore(leader);
+            promoted[round] = FailoverBench.measureFailover(cluster, leader, nextNode(leader), serial.incrementAndGet());
+            killed[round] = timeStart(leader);
             System.out.printf(
                     Locale.ROOT,
                     "round %d: start after a stop %.1f s, promotion %.1f s, start after a kill %.1f s%n",
@@ -155,93 +155,93 @@ public final class RestartBench {
                 "%d open cases, nodes without console; seconds, medians with their range%n"
                         + "from a process's start to serving, after a stop: %s, after kill -9: %s; the aim is 30%n"
                         + "from a leader's kill to the next acknowledged completion: %s; the aims are 2, and 5 at worst%n",
-                open(0), Spread.of(stopped), Spread.of(killed), Spread.of(promoted));
+                openCases(0), SampleSummary.of(stopped), SampleSummary.of(killed), SampleSummary.of(promoted));
     }
 
     /** Tampers at increasing offsets in the scan cycle. Detection is slowest just after the row's table was scanned. */
-    private void tamper(int rounds) throws IOException, InterruptedException {
-        int node = next(cluster.awaitLeader(Shards.MAIN));
-        double[] named = new double[rounds];
+    private void measureTamperDetection(int rounds) throws IOException, InterruptedException {
+        int node = nextNode(cluster.awaitLeader(ShardRegistry.MAIN));
+        double[] detected = new double[rounds];
         for (int round = 0; round < rounds; round++) {
-            TimeUnit.SECONDS.sleep(ROUND_SECONDS * round / rounds);
-            named[round] = untilDiffering(node, 1, "1");
-            untilDiffering(node, -1, "0");
+            TimeUnit.SECONDS.sleep(SCAN_PERIOD_SECONDS * round / rounds);
+            detected[round] = timeUntilDetected(node, 1, "1");
+            timeUntilDetected(node, -1, "0");
         }
-        System.out.printf("from changing a row by hand to the alarm: %s; the aim is 60%n", Spread.of(named));
+        System.out.printf("from changing a row by hand to the alarm: %s; the aim is 60%n", SampleSummary.of(detected));
     }
 
-    private double untilDiffering(int node, int change, String rows) throws IOException, InterruptedException {
-        cluster.insist(node, "tamper " + change);
-        long begun = System.nanoTime();
-        while (!cluster.insist(node, "differing").equals(rows)) {
-            if (System.nanoTime() - begun > Side.PATIENCE.toNanos()) {
-                throw new IOException(VictimCluster.name(node) + " does not say that " + rows + " rows differ");
+    private double timeUntilDetected(int node, int change, String rows) throws IOException, InterruptedException {
+        cluster.sendWithRetry(node, "tamper " + change);
+        long start = System.nanoTime();
+        while (!cluster.sendWithRetry(node, "differing").equals(rows)) {
+            if (System.nanoTime() - start > BenchTarget.TIMEOUT.toNanos()) {
+                throw new IOException(MultiProcessCluster.name(node) + " does not say that " + rows + " rows differ");
             }
             TimeUnit.MILLISECONDS.sleep(250);
         }
-        return since(begun);
+        return secondsSince(start);
     }
 
-    private void measure(WholeNode whole, int rounds) throws IOException, InterruptedException {
-        int node = next(cluster.awaitLeader(Shards.MAIN));
+    private void measure(ApplicationNodeLauncher application, int rounds) throws IOException, InterruptedException {
+        int node = nextNode(cluster.awaitLeader(ShardRegistry.MAIN));
         double[] stopped = new double[rounds];
         double[] killed = new double[rounds];
         cluster.stop(node);
         System.out.printf(
                 Locale.ROOT,
                 "the whole application, with classes that the JVM has not kept yet: %.1f s%n",
-                whole.first(node));
+                application.coldStart(node));
         for (int round = 0; round < rounds; round++) {
             cluster.stop(node);
-            stopped[round] = whole.start(node);
+            stopped[round] = application.start(node);
             cluster.kill(node);
-            killed[round] = whole.start(node);
+            killed[round] = application.start(node);
         }
         System.out.printf(
                 "the whole application from its start to being ready, after a stop: %s, after kill -9: %s; the aim is 30%n",
-                Spread.of(stopped), Spread.of(killed));
+                SampleSummary.of(stopped), SampleSummary.of(killed));
     }
 
     /** Generates load, because a node killed under load has more to recover than an idle one. */
-    private void fileMore(int leader) throws IOException, InterruptedException {
-        for (long begun = System.nanoTime(); since(begun) < AT_WORK_SECONDS; ) {
-            file(leader);
+    private void submitMore(int leader) throws IOException, InterruptedException {
+        for (long start = System.nanoTime(); secondsSince(start) < LOAD_SECONDS; ) {
+            submit(leader);
         }
     }
 
     /** @return the seconds until the node is serving */
-    private double start(int node) throws IOException, InterruptedException {
-        String number = file(next(node)); // a change that the node must catch up on
-        long begun = System.nanoTime();
+    private double timeStart(int node) throws IOException, InterruptedException {
+        String number = submit(nextNode(node)); // a change that the node must catch up on
+        long start = System.nanoTime();
         cluster.start(node);
         cluster.awaitReady(node);
-        cluster.order(node, "finish " + cluster.insist(node, "task " + number));
-        if (open(node) < cases) {
-            throw new IOException(VictimCluster.name(node) + " shows " + open(node) + " open cases of " + cases);
+        cluster.execute(node, "finish " + cluster.sendWithRetry(node, "task " + number));
+        if (openCases(node) < cases) {
+            throw new IOException(MultiProcessCluster.name(node) + " shows " + openCases(node) + " open cases of " + cases);
         }
-        return since(begun);
+        return secondsSince(start);
     }
 
     private void awaitAgreement() throws IOException, InterruptedException {
-        Optional<String> disagreement = cluster.disagreement();
+        Optional<String> disagreement = cluster.findDivergence();
         if (disagreement.isPresent()) {
             throw new IOException(disagreement.get());
         }
     }
 
-    private String file(int node) throws IOException, InterruptedException {
-        return cluster.insist(node, "apply " + serial.incrementAndGet());
+    private String submit(int node) throws IOException, InterruptedException {
+        return cluster.sendWithRetry(node, "apply " + serial.incrementAndGet());
     }
 
-    private int open(int node) throws IOException, InterruptedException {
-        return Integer.parseInt(cluster.insist(node, "open"));
+    private int openCases(int node) throws IOException, InterruptedException {
+        return Integer.parseInt(cluster.sendWithRetry(node, "open"));
     }
 
-    private static int next(int node) {
-        return (node + 1) % VictimCluster.NODES;
+    private static int nextNode(int node) {
+        return (node + 1) % MultiProcessCluster.NODES;
     }
 
-    private static double since(long nanos) {
+    private static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
     }
 }

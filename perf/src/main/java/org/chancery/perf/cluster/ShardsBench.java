@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.chancery.perf.Machine;
-import org.chancery.perf.Sizes;
-import org.chancery.perf.faults.VictimCluster;
-import org.chancery.perf.hosts.TestHosts;
-import org.chancery.perf.hosts.TestNetwork;
+import org.chancery.perf.MachineInfo;
+import org.chancery.perf.BenchArguments;
+import org.chancery.perf.faults.MultiProcessCluster;
+import org.chancery.perf.hosts.VirtualHosts;
+import org.chancery.perf.hosts.VirtualNetwork;
 
 /**
  * {@code ./chancery bench shards [shards [seconds [rounds [delay [clients]]]]]}: grows three nodes to 8 shards under
@@ -20,13 +20,13 @@ import org.chancery.perf.hosts.TestNetwork;
 public final class ShardsBench {
 
     /** Kept short, because all warm-up cases go to one shard, whose rows every node then scans throughout the run. */
-    private static final Duration WARMING = Duration.ofMinutes(1);
+    private static final Duration MAX_WARM_UP = Duration.ofMinutes(1);
 
     private ShardsBench() {}
 
     /** Runs the benchmark. Exits with status 2 if this machine lacks a prerequisite. */
     public static void run(String[] arguments) throws Exception {
-        List<Integer> size = Sizes.of(
+        List<Integer> size = BenchArguments.parse(
                 "shards [SHARDS [SECONDS of a block [ROUNDS [DELAY in ms [CLIENTS of a shard]]]]]",
                 arguments,
                 8,
@@ -34,39 +34,39 @@ public final class ShardsBench {
                 4,
                 25,
                 1);
-        TestHosts.lack().ifPresent(lack -> {
-            System.err.println("bench shards needs a network that it can delay: " + lack + ". Nothing was started.");
+        VirtualHosts.findMissingPrerequisite().ifPresent(missing -> {
+            System.err.println("bench shards needs a network that it can delay: " + missing + ". Nothing was started.");
             System.exit(2);
         });
         List<Integer> counts = Stream.iterate(1, count -> count <= size.get(0), count -> 2 * count)
                 .toList();
-        Belongings.during(
-                belongings -> measure(belongings, counts, size.get(1), size.get(2), size.get(3), size.get(4)));
+        BenchResources.runWith(
+                resources -> measure(resources, counts, size.get(1), size.get(2), size.get(3), size.get(4)));
     }
 
     private static void measure(
-            Belongings belongings, List<Integer> counts, int seconds, int rounds, int delay, int clients)
+            BenchResources resources, List<Integer> counts, int seconds, int rounds, int delay, int clients)
             throws Exception {
         PrintStream out = System.out;
-        Path folder = Files.createTempDirectory("shards");
-        out.println(Machine.told(folder));
-        Sides sides = new Sides(folder, belongings, List.of("-D" + Divisions.COUNT + "=" + counts.getLast()));
-        TestNetwork network = belongings.open(() -> new TestNetwork(VictimCluster.NODES, folder));
-        VictimCluster cluster = belongings.open(() -> VictimCluster.ready(folder, network, sides::command));
-        Side side = new Side("the cluster", cluster.lines(), cluster.pids());
-        int all = counts.getLast() * clients;
-        new WarmUp(seconds, WARMING, out).of(side, new People(all));
-        new ShardGrowth(cluster, side, out).through(counts);
+        Path directory = Files.createTempDirectory("shards");
+        out.println(MachineInfo.describe(directory));
+        BenchSystemLauncher launcher = new BenchSystemLauncher(directory, resources, List.of("-D" + SyntheticDivisions.COUNT_PROPERTY + "=" + counts.getLast()));
+        VirtualNetwork network = resources.open(() -> new VirtualNetwork(MultiProcessCluster.NODES, directory));
+        MultiProcessCluster cluster = resources.open(() -> MultiProcessCluster.launch(directory, network, launcher::command));
+        BenchTarget system = new BenchTarget("the cluster", cluster.sockets(), cluster.pids());
+        int totalClients = counts.getLast() * clients;
+        new JitWarmUp(seconds, MAX_WARM_UP, out).run(system, new ClientWorkload(totalClients));
+        new ShardGrowthProbe(cluster, system, out).run(counts);
 
-        ShardRounds blocks = new ShardRounds(cluster, side, seconds, rounds, out);
-        out.printf("%nwithout delay, %d clients in all, blocks of %d s%n", all, seconds);
-        blocks.compare(counts, count -> all);
+        ShardScalingRunner runner = new ShardScalingRunner(cluster, system, seconds, rounds, out);
+        out.printf("%nwithout delay, %d clients in all, blocks of %d s%n", totalClients, seconds);
+        runner.compare(counts, count -> totalClients);
 
-        for (int node = 0; node < VictimCluster.NODES; node++) {
+        for (int node = 0; node < MultiProcessCluster.NODES; node++) {
             network.delay(node, delay / 2.0); // a packet is delayed on both the sender's and the receiver's link
         }
         out.printf("%n%d ms from node to node each way, clients for each shard: %d%n", delay, clients);
-        blocks.compare(counts, count -> count * clients);
+        runner.compare(counts, count -> count * clients);
         out.println("medians with their range over the rounds. The aims with delay: 4 shards do 3 times what one does"
                 + " while processors are free, at no more than 1.1 times its processor time for a transition");
     }

@@ -12,8 +12,8 @@ public final class DeliveryBench {
      * Runs the benchmark. Exits with status 1 if a message was lost or duplicated, or a node did not crash as planned.
      */
     public static void run() throws Exception {
-        Path folder = Files.createTempDirectory("delivery");
-        System.out.println("data and output in " + folder);
-        System.exit(DeliveryRounds.run(folder, DeliveryDeath.ALL, System.out).isEmpty() ? 0 : 1);
+        Path directory = Files.createTempDirectory("delivery");
+        System.out.println("data and output in " + directory);
+        System.exit(DeliveryCrashRunner.run(directory, DeliveryCrashPoint.ALL, System.out).isEmpty() ? 0 : 1);
     }
 }

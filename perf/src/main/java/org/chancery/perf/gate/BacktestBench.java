@@ -16,16 +16,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Backtests;
-import org.chancery.engine.Cases;
-import org.chancery.engine.Edition;
+import org.chancery.engine.BacktestService;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Rerun;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
-import org.chancery.perf.Machine;
-import org.chancery.processes.est.EstService;
+import org.chancery.engine.DecisionReevaluation;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.perf.MachineInfo;
+import org.chancery.processes.est.BusinessRegistrationBundle;
 
 /**
  * {@code bench backtest [CASES]}: measures how many complete business registration cases a backtest simulates per
@@ -43,27 +43,27 @@ public final class BacktestBench {
 
     public static void run(String[] arguments) throws Exception {
         int cases = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 1_000;
-        Path folder = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "backtest");
-        System.out.println(Machine.told(folder));
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("bench.example/main", folder));
-                Engine engine = Variant.engine(folder.resolve("engine"), quorum.ledger(), quorum.personKeys())) {
-            long began = System.nanoTime();
-            List<String> numbers = fill(new P01Load(engine.cases(), engine.tasks()), cases);
+        Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "backtest");
+        System.out.println(MachineInfo.describe(directory));
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
+                Engine engine = EngineVariant.startEngine(directory.resolve("engine"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
+            long start = System.nanoTime();
+            List<String> numbers = createCases(new RegistrationWorkload(engine.cases(), engine.tasks()), cases);
             System.out.printf(
-                    "%d cases of %d records each made in %.0f s%n", cases, P01Load.TRANSACTIONS, since(began));
-            ModelFiles inForce = engine.workbench().drafts().files(ANALYST, new Edition.Deployed(EstService.KEY, 1));
-            ModelFiles stricter = inForce.with(Map.of(
-                    TABLE, inForce.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
-            Backtests backtests = engine.workbench().backtests();
+                    "%d cases of %d records each made in %.0f s%n", cases, RegistrationWorkload.TRANSACTIONS, secondsSince(start));
+            ModelFiles active = engine.workbench().drafts().files(ANALYST, new ModelRevisionRef.DeployedVersion(BusinessRegistrationBundle.KEY, 1));
+            ModelFiles stricter = active.with(Map.of(
+                    TABLE, active.texts().get(TABLE).replace(" 70<", " 50<").replace("..70)", "..50)")));
+            BacktestService backtests = engine.workbench().backtests();
             measure(backtests, "a threshold changed, first run", stricter, cases);
-            measure(backtests, "unchanged", inForce, cases);
+            measure(backtests, "unchanged", active, cases);
             measure(backtests, "a threshold changed", stricter, cases);
             rerun(engine.cases(), numbers);
         }
     }
 
     /** @return the numbers of the cases */
-    private static List<String> fill(P01Load load, int cases) throws Exception {
+    private static List<String> createCases(RegistrationWorkload load, int cases) throws Exception {
         AtomicInteger serials = new AtomicInteger();
         Queue<String> numbers = new ConcurrentLinkedQueue<>();
         List<Callable<Void>> clients = new ArrayList<>();
@@ -71,7 +71,7 @@ public final class BacktestBench {
             int client = i;
             clients.add(() -> {
                 for (int serial = serials.incrementAndGet(); serial <= cases; serial = serials.incrementAndGet()) {
-                    numbers.add(make(load, client, serial));
+                    numbers.add(createCase(load, client, serial));
                     if (serial % 100 == 0) {
                         System.out.printf("%d of %d cases made%n", serial, cases);
                     }
@@ -88,9 +88,9 @@ public final class BacktestBench {
     }
 
     /** Runs one case, skipping inbox queries because setup already takes far longer than the measurement. */
-    private static String make(P01Load load, int client, int serial) {
-        String number = load.file(client, serial);
-        for (int step = 0; step < P01Load.TASKS; step++) {
+    private static String createCase(RegistrationWorkload load, int client, int serial) {
+        String number = load.submit(client, serial);
+        for (int step = 0; step < RegistrationWorkload.TASKS; step++) {
             String task = load.findInCase(client, step, number);
             load.claim(client, step, task);
             load.complete(client, step, task, serial);
@@ -99,36 +99,36 @@ public final class BacktestBench {
     }
 
     /** Re-runs decisions record by record, as an auditor would, until there are enough. */
-    private static void rerun(Cases cases, List<String> numbers) {
-        long began = System.nanoTime();
-        List<Rerun.Finding> found = new ArrayList<>();
+    private static void rerun(CaseService cases, List<String> numbers) {
+        long start = System.nanoTime();
+        List<DecisionReevaluation.Finding> found = new ArrayList<>();
         for (int i = 0; i < numbers.size() && found.size() < DECISIONS; i++) {
             String number = numbers.get(i);
-            cases.trail(AUDITOR, number).stream()
+            cases.auditTrail(AUDITOR, number).stream()
                     .filter(step -> step.transition().equals("decision"))
-                    .map(Cases.Step::leaf)
+                    .map(CaseService.Step::leaf)
                     .distinct()
-                    .forEach(leaf -> cases.rerun(AUDITOR, number, leaf).forEach(one -> found.add(one.finding())));
+                    .forEach(leaf -> cases.reevaluateDecisions(AUDITOR, number, leaf).forEach(one -> found.add(one.finding())));
         }
         System.out.printf(
                 "%d of %d past decisions re-run to the same result in %.1f s; findings: %s%n",
-                Collections.frequency(found, Rerun.Finding.SAME), found.size(), since(began), Set.copyOf(found));
+                Collections.frequency(found, DecisionReevaluation.Finding.SAME), found.size(), secondsSince(start), Set.copyOf(found));
     }
 
-    private static void measure(Backtests backtests, String name, ModelFiles files, int cases)
+    private static void measure(BacktestService backtests, String name, ModelFiles files, int cases)
             throws InterruptedException {
-        long began = System.nanoTime();
-        String id = backtests.start(ANALYST, new Backtests.Order(EstService.KEY, files, Instant.EPOCH, cases, false));
-        while (backtests.run(ANALYST, id).state() == Backtests.State.RUNNING) {
+        long start = System.nanoTime();
+        String id = backtests.start(ANALYST, new BacktestService.Request(BusinessRegistrationBundle.KEY, files, Instant.EPOCH, cases, false));
+        while (backtests.get(ANALYST, id).state() == BacktestService.State.RUNNING) {
             Thread.sleep(10);
         }
-        double seconds = since(began);
-        Backtests.Summary found =
-                backtests.run(ANALYST, id).result().orElseThrow().summary();
+        double seconds = secondsSince(start);
+        BacktestService.Summary found =
+                backtests.get(ANALYST, id).result().orElseThrow().summary();
         System.out.printf("%s: %.1f s, %.0f cases/s; %s%n", name, seconds, found.cases() / seconds, found);
     }
 
-    private static double since(long nanos) {
+    private static double secondsSince(long nanos) {
         return (System.nanoTime() - nanos) / 1e9;
     }
 }

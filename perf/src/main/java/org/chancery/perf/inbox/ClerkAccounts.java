@@ -25,8 +25,8 @@ final class ClerkAccounts {
 
     static void write(Path data) throws IOException {
         String hash = hash();
-        List<Map<String, Object>> accounts = IntStream.range(0, Permits.CLERKS)
-                .mapToObj(Permits::clerk)
+        List<Map<String, Object>> accounts = IntStream.range(0, PermitServiceFixture.CLERKS)
+                .mapToObj(PermitServiceFixture::clerk)
                 .map(name -> Map.of(
                         "username",
                         name,

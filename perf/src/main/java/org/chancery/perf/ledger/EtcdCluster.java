@@ -36,26 +36,26 @@ final class EtcdCluster implements AutoCloseable {
     }
 
     /** Returns the configured executable, or the one on the search path. */
-    static Optional<Path> program(Optional<Path> named) {
-        return named.or(() -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .map(folder -> Path.of(folder, "etcd"))
+    static Optional<Path> findExecutable(Optional<Path> configured) {
+        return configured.or(() -> Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                        .map(directory -> Path.of(directory, "etcd"))
                         .filter(Files::isExecutable)
                         .findFirst())
                 .filter(Files::isExecutable);
     }
 
     /** @throws IOException if etcd does not start; the message includes its output */
-    static EtcdCluster start(Path program, Path folder) throws IOException, InterruptedException {
+    static EtcdCluster start(Path program, Path directory) throws IOException, InterruptedException {
         List<Ports> ports = new ArrayList<>();
         for (int i = 0; i < MEMBERS; i++) {
             ports.add(freePorts());
         }
-        EtcdCluster cluster = new EtcdCluster(version(program), ports);
+        EtcdCluster cluster = new EtcdCluster(readVersion(program), ports);
         try {
             for (int i = 0; i < MEMBERS; i++) {
-                cluster.processes.add(cluster.member(program, folder, i));
+                cluster.processes.add(cluster.startMember(program, directory, i));
             }
-            cluster.awaitLeader(folder);
+            cluster.awaitLeader(directory);
             return cluster;
         } catch (IOException | InterruptedException | RuntimeException e) {
             cluster.close();
@@ -63,40 +63,40 @@ final class EtcdCluster implements AutoCloseable {
         }
     }
 
-    private Process member(Path program, Path folder, int i) throws IOException {
-        Files.createDirectories(folder);
+    private Process startMember(Path program, Path directory, int i) throws IOException {
+        Files.createDirectories(directory);
         String client = "http://127.0.0.1:" + ports.get(i).client();
         String peer = "http://127.0.0.1:" + ports.get(i).peer();
-        String all = IntStream.range(0, MEMBERS)
+        String initialCluster = IntStream.range(0, MEMBERS)
                 .mapToObj(n -> "etcd-" + n + "=http://127.0.0.1:" + ports.get(n).peer())
                 .collect(Collectors.joining(","));
         ProcessBuilder builder = new ProcessBuilder(
                 program.toString(),
                 "--name=etcd-" + i,
-                "--data-dir=" + folder.resolve("etcd-" + i),
+                "--data-dir=" + directory.resolve("etcd-" + i),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--listen-peer-urls=" + peer,
                 "--initial-advertise-peer-urls=" + peer,
-                "--initial-cluster=" + all,
+                "--initial-cluster=" + initialCluster,
                 "--initial-cluster-state=new",
                 "--log-level=error");
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD_"));
         return builder.redirectErrorStream(true)
-                .redirectOutput(output(folder, i).toFile())
+                .redirectOutput(outputFile(directory, i).toFile())
                 .start();
     }
 
-    private static Path output(Path folder, int i) {
-        return folder.resolve("etcd-" + i + ".out");
+    private static Path outputFile(Path directory, int i) {
+        return directory.resolve("etcd-" + i + ".out");
     }
 
-    private void awaitLeader(Path folder) throws IOException, InterruptedException {
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
-        while (leader().isEmpty()) {
+    private void awaitLeader(Path directory) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS);
+        while (leaderPort().isEmpty()) {
             for (int i = 0; i < MEMBERS; i++) {
-                if (!processes.get(i).isAlive() || System.nanoTime() > end) {
-                    throw new IOException("etcd does not start: " + Files.readString(output(folder, i)));
+                if (!processes.get(i).isAlive() || System.nanoTime() > deadline) {
+                    throw new IOException("etcd does not start: " + Files.readString(outputFile(directory, i)));
                 }
             }
             TimeUnit.MILLISECONDS.sleep(100);
@@ -104,12 +104,12 @@ final class EtcdCluster implements AutoCloseable {
     }
 
     /** Returns the leader's client port. */
-    OptionalInt leader() {
+    OptionalInt leaderPort() {
         return ports.stream()
                 .mapToInt(Ports::client)
                 .filter(port -> {
                     try {
-                        return EtcdTarget.leads(port);
+                        return EtcdTarget.isLeader(port);
                     } catch (RuntimeException notYet) {
                         return false;
                     }
@@ -121,14 +121,14 @@ final class EtcdCluster implements AutoCloseable {
         return version;
     }
 
-    private static String version(Path program) throws IOException, InterruptedException {
+    private static String readVersion(Path program) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(program.toString(), "--version").start();
-        String said = new String(process.getInputStream().readAllBytes())
+        String firstLine = new String(process.getInputStream().readAllBytes())
                 .lines()
                 .findFirst()
                 .orElse("etcd");
         process.waitFor();
-        return said;
+        return firstLine;
     }
 
     private static Ports freePorts() {

@@ -21,19 +21,19 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.chancery.perf.Latencies;
+import org.chancery.perf.LatencyHistogram;
 
 /**
  * Sends asynchronous puts to the etcd leader over a few gRPC connections without TLS, its native and cheapest
  * interface. Messages follow etcd's {@code rpc.proto}; a put needs two fields.
  */
-final class EtcdTarget implements Target, AutoCloseable {
+final class EtcdTarget implements AppendTarget, AutoCloseable {
 
     private static final MethodDescriptor<byte[], byte[]> PUT = method("etcdserverpb.KV/Put");
     private static final MethodDescriptor<byte[], byte[]> STATUS = method("etcdserverpb.Maintenance/Status");
     private static final int KEY_BYTES = 16;
     private static final int MAX_VALUE = 1 << 20;
-    private static final long PATIENCE_SECONDS = 30;
+    private static final long TIMEOUT_SECONDS = 30;
 
     private final List<ManagedChannel> channels;
     private final int bytes;
@@ -48,17 +48,17 @@ final class EtcdTarget implements Target, AutoCloseable {
             throw new IllegalArgumentException("etcd takes values of up to about a megabyte");
         }
         this.channels =
-                IntStream.range(0, connections).mapToObj(i -> channel(port)).toList();
+                IntStream.range(0, connections).mapToObj(i -> openChannel(port)).toList();
         this.bytes = bytes;
     }
 
-    private static ManagedChannel channel(int port) {
+    private static ManagedChannel openChannel(int port) {
         return NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
     }
 
     /** Returns whether the member on this port is the leader. */
-    static boolean leads(int port) {
-        ManagedChannel channel = channel(port);
+    static boolean isLeader(int port) {
+        ManagedChannel channel = openChannel(port);
         try {
             byte[] status = ClientCalls.blockingUnaryCall(
                     channel, STATUS, CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.SECONDS), new byte[0]);
@@ -67,7 +67,7 @@ final class EtcdTarget implements Target, AutoCloseable {
             CodedInputStream in = CodedInputStream.newInstance(status);
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
                 switch (tag >>> 3) {
-                    case 1 -> member = member(in.readByteArray());
+                    case 1 -> member = parseMemberId(in.readByteArray());
                     case 4 -> leader = in.readUInt64();
                     default -> in.skipField(tag);
                 }
@@ -80,7 +80,7 @@ final class EtcdTarget implements Target, AutoCloseable {
         }
     }
 
-    private static long member(byte[] header) throws IOException {
+    private static long parseMemberId(byte[] header) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(header);
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (tag >>> 3 == 2) {
@@ -93,47 +93,47 @@ final class EtcdTarget implements Target, AutoCloseable {
 
     @Override
     public Block run(int outstanding, long nanos) throws InterruptedException {
-        Latencies latencies = new Latencies();
-        Semaphore free = new Semaphore(outstanding);
+        LatencyHistogram latencies = new LatencyHistogram();
+        Semaphore permits = new Semaphore(outstanding);
         AtomicReference<Optional<Throwable>> failed = new AtomicReference<>(Optional.empty());
-        long begin = System.nanoTime();
-        while (System.nanoTime() < begin + nanos && failed.get().isEmpty()) {
-            free.acquire();
-            put(free, latencies, failed);
+        long start = System.nanoTime();
+        while (System.nanoTime() < start + nanos && failed.get().isEmpty()) {
+            permits.acquire();
+            put(permits, latencies, failed);
         }
-        if (!free.tryAcquire(outstanding, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!permits.tryAcquire(outstanding, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             throw new IllegalStateException("etcd does not answer any more");
         }
         failed.get().ifPresent(e -> {
             throw new IllegalStateException("a put was refused", e);
         });
-        return Block.of(latencies, System.nanoTime() - begin);
+        return Block.of(latencies, System.nanoTime() - start);
     }
 
-    private void put(Semaphore free, Latencies latencies, AtomicReference<Optional<Throwable>> failed) {
+    private void put(Semaphore permits, LatencyHistogram latencies, AtomicReference<Optional<Throwable>> failed) {
         ManagedChannel channel = channels.get(Math.floorMod(next.getAndIncrement(), channels.size()));
-        long asked = System.nanoTime();
-        ClientCalls.asyncUnaryCall(channel.newCall(PUT, CallOptions.DEFAULT), request(), new StreamObserver<byte[]>() {
+        long sentAt = System.nanoTime();
+        ClientCalls.asyncUnaryCall(channel.newCall(PUT, CallOptions.DEFAULT), createRequest(), new StreamObserver<byte[]>() {
             @Override
-            public void onNext(byte[] answer) {
-                latencies.add(System.nanoTime() - asked);
+            public void onNext(byte[] response) {
+                latencies.record(System.nanoTime() - sentAt);
             }
 
             @Override
             public void onError(Throwable e) {
                 failed.compareAndSet(Optional.empty(), Optional.of(e));
-                free.release();
+                permits.release();
             }
 
             @Override
             public void onCompleted() {
-                free.release();
+                permits.release();
             }
         });
     }
 
     /** Encodes {@code message PutRequest { bytes key = 1; bytes value = 2; }} with a new key each time, as in a log. */
-    private byte[] request() {
+    private byte[] createRequest() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         byte[] key = ByteBuffer.allocate(KEY_BYTES)
                 .putLong(random.nextLong())
@@ -158,12 +158,12 @@ final class EtcdTarget implements Target, AutoCloseable {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName(name)
-                .setRequestMarshaller(new Bytes())
-                .setResponseMarshaller(new Bytes())
+                .setRequestMarshaller(new ByteArrayMarshaller())
+                .setResponseMarshaller(new ByteArrayMarshaller())
                 .build();
     }
 
-    private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
+    private static final class ByteArrayMarshaller implements MethodDescriptor.Marshaller<byte[]> {
         @Override
         public InputStream stream(byte[] message) {
             return new ByteArrayInputStream(message);

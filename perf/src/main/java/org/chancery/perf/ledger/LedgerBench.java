@@ -5,51 +5,51 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
-import org.chancery.perf.Machine;
-import org.chancery.perf.gate.JudgeCost;
-import org.chancery.perf.gate.WitnessCost;
+import org.chancery.perf.MachineInfo;
+import org.chancery.perf.gate.ConformanceCostBench;
+import org.chancery.perf.gate.WitnessOverheadBench;
 
-/** {@code ./chancery bench ledger}: see {@link LedgerOptions} for the arguments. */
+/** {@code ./chancery bench ledger}: see {@link LedgerBenchOptions} for the arguments. */
 public final class LedgerBench {
 
     private LedgerBench() {}
 
     public static void run(String[] arguments) throws Exception {
-        LedgerOptions options;
+        LedgerBenchOptions options;
         try {
-            options = LedgerOptions.parse(arguments);
+            options = LedgerBenchOptions.parse(arguments);
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
-            System.err.println(LedgerOptions.USAGE);
+            System.err.println(LedgerBenchOptions.USAGE);
             System.exit(2);
             return;
         }
-        Path folder = Files.createTempDirectory(options.folder(), "chancery-bench-ledger");
+        Path directory = Files.createTempDirectory(options.directory(), "chancery-bench-ledger");
         try {
-            System.out.println(Machine.told(folder));
+            System.out.println(MachineInfo.describe(directory));
             System.out.println("order of what follows: " + options.parts());
-            for (LedgerOptions.Part part : options.parts()) {
+            for (LedgerBenchOptions.Part part : options.parts()) {
                 System.out.println();
                 switch (part) {
-                    case APPENDS -> new AppendRace(options, folder.resolve("race")).run();
-                    case STORE -> new StoreSizes(options, folder.resolve("store")).run();
-                    case SIDE -> new SideRate(options, folder.resolve("side")).run();
-                    case VERIFY -> new VerifyTimes(folder.resolve("verify")).run();
+                    case APPENDS -> new AppendThroughputBench(options, directory.resolve("race")).run();
+                    case STORE -> new LogStoreBench(options, directory.resolve("store")).run();
+                    case SIDE -> new SideLedgerBench(options, directory.resolve("side")).run();
+                    case VERIFY -> new ReceiptVerificationBench(directory.resolve("verify")).run();
                     case JUDGES ->
-                        JudgeCost.run(folder.resolve("judges"), options.leaves().getFirst());
-                    case WITNESSES -> WitnessCost.run(folder.resolve("witnesses"), options.seconds(), options.rounds());
+                        ConformanceCostBench.run(directory.resolve("judges"), options.leaves().getFirst());
+                    case WITNESSES -> WitnessOverheadBench.run(directory.resolve("witnesses"), options.seconds(), options.rounds());
                 }
             }
         } finally {
-            delete(folder);
+            delete(directory);
         }
     }
 
-    static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
+    static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(folder)) {
+        try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
             }

@@ -17,14 +17,14 @@ import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Scenarios;
+import org.chancery.engine.ScenarioService;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
-import org.chancery.perf.Machine;
-import org.chancery.processes.est.EstChecks;
-import org.chancery.processes.est.EstService;
-import org.chancery.processes.evl.EvlService;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.perf.MachineInfo;
+import org.chancery.processes.est.BusinessRegistrationChecks;
+import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 
 /**
@@ -40,58 +40,58 @@ public final class ScenariosBench {
     private ScenariosBench() {}
 
     public static void run() throws IOException {
-        LegalClock legal = LegalClock.china();
-        ServiceBundle est = EstService.bundle(legal);
+        LegalClock legalClock = LegalClock.china();
+        ServiceBundle registration = BusinessRegistrationBundle.bundle(legalClock);
         EngineConfig config = new EngineConfig(
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 Clock.systemUTC(),
-                List.of(EvlService.bundle(legal), est),
-                EstChecks.all(Clock.systemUTC(), legal),
+                List.of(ServiceRatingBundle.bundle(legalClock), registration),
+                BusinessRegistrationChecks.all(Clock.systemUTC(), legalClock),
                 true);
-        Path folder = Files.createTempDirectory("chancery-scenarios");
-        System.out.println(Machine.told(folder));
-        try (Quorum quorum = Quorum.start(QuorumConfig.singleMachine("bench.example/main", folder));
-                Engine engine = EngineNode.start(config, quorum.ledger(), quorum.personKeys())) {
+        Path directory = Files.createTempDirectory("chancery-scenarios");
+        System.out.println(MachineInfo.describe(directory));
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
+                Engine engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys())) {
             measure(
                     engine.workbench().scenarios(),
-                    ModelFiles.read(est.resources()).with(est.scenarios()));
+                    ModelFiles.read(registration.resources()).with(registration.scenarios()));
         } finally {
-            try (Stream<Path> all = Files.walk(folder)) {
+            try (Stream<Path> all = Files.walk(directory)) {
                 all.sorted(Comparator.reverseOrder())
                         .forEach(path -> path.toFile().delete());
             }
         }
     }
 
-    private static void measure(Scenarios scenarios, ModelFiles files) {
-        tell("making ready, while the tab opens", 1, round -> {
-            long begun = System.nanoTime();
+    private static void measure(ScenarioService scenarios, ModelFiles files) {
+        report("making ready, while the tab opens", 1, round -> {
+            long start = System.nanoTime();
             scenarios.prepare(ANALYST, files);
-            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         });
-        tell("bank-rejects, the first of this node", 1, round -> time(scenarios, files, LONGEST));
-        tell("bank-rejects again", ROUNDS, round -> time(scenarios, files, LONGEST));
-        tell("bank-rejects after a change of the model", ROUNDS, round -> {
+        report("bank-rejects, the first of this node", 1, round -> time(scenarios, files, LONGEST));
+        report("bank-rejects again", ROUNDS, round -> time(scenarios, files, LONGEST));
+        report("bank-rejects after a change of the model", ROUNDS, round -> {
             String changed = files.texts().get("est.bpmn") + "<!-- " + round + " -->";
             return time(scenarios, files.with(Map.of("est.bpmn", changed)), LONGEST);
         });
-        tell("all of P01", ROUNDS, round -> time(scenarios, files, files.texts().keySet()));
+        report("all of P01", ROUNDS, round -> time(scenarios, files, files.texts().keySet()));
     }
 
-    private static long time(Scenarios scenarios, ModelFiles files, Set<String> chosen) {
-        long begun = System.nanoTime();
-        Scenarios.Report report = scenarios.run(ANALYST, files, chosen, (result, left) -> true);
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        if (report.results().isEmpty() || !report.results().stream().allMatch(Scenarios.Result::passed)) {
+    private static long time(ScenarioService scenarios, ModelFiles files, Set<String> selected) {
+        long start = System.nanoTime();
+        ScenarioService.Report report = scenarios.run(ANALYST, files, selected, (result, left) -> true);
+        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        if (report.results().isEmpty() || !report.results().stream().allMatch(ScenarioService.Result::passed)) {
             throw new IllegalStateException("not all scenarios passed: " + report.results());
         }
         return millis;
     }
 
-    private static void tell(String what, int rounds, IntFunction<Long> round) {
+    private static void report(String label, int rounds, IntFunction<Long> round) {
         System.out.printf(
                 "%-42s %s ms%n",
-                what, IntStream.range(0, rounds).mapToObj(round).toList());
+                label, IntStream.range(0, rounds).mapToObj(round).toList());
     }
 }

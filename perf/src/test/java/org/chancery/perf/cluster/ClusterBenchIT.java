@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.chancery.perf.faults.Victims;
+import org.chancery.perf.faults.ChildJvms;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -22,29 +22,29 @@ class ClusterBenchIT {
     @Test
     @Requires(Tool.POSTGRESQL)
     void everySideDoesTheLoadAndNothingIsLeftBehind() throws Exception {
-        Comparison comparison;
-        try (Belongings belongings = new Belongings()) {
-            comparison = new ClusterBench(2, 1, 1, Duration.ZERO, Victims.SMALL, System.out).compare(belongings);
+        ClusterBenchResult comparison;
+        try (BenchResources resources = new BenchResources()) {
+            comparison = new ClusterBench(2, 1, 1, Duration.ZERO, ChildJvms.LIGHTWEIGHT_OPTIONS, System.out).compare(resources);
         }
 
-        assertThat(comparison.tallies())
+        assertThat(comparison.stats())
                 .hasSize(3)
-                .allSatisfy(tally -> assertThat(tally.processorMillis().median())
+                .allSatisfy(stats -> assertThat(stats.cpuMillis().median())
                         .isPositive()
                         .isFinite()); // not finite if there were no transitions
-        assertThat(comparison.replayed().min()).isPositive();
-        assertThat(printed(comparison)).contains("cluster of three nodes ÷ Operaton on PostgreSQL with 2 replicas");
-        List<Long> processes = comparison.sides().stream()
-                .flatMap(side -> side.processes().stream())
+        assertThat(comparison.replayRate().min()).isPositive();
+        assertThat(printReport(comparison)).contains("cluster of three nodes ÷ Operaton on PostgreSQL with 2 replicas");
+        List<Long> processes = comparison.systems().stream()
+                .flatMap(side -> side.pids().stream())
                 .toList();
         assertThat(processes).hasSize(3 + 2 + 4);
-        awaitEnd(processes);
-        assertThat(comparison.sides().getFirst().lines())
+        awaitExit(processes);
+        assertThat(comparison.systems().getFirst().sockets())
                 .noneMatch(line -> line.getParent().toFile().exists());
     }
 
     /** A server reports that it has stopped just before it exits. A zombie process has no command. */
-    private static void awaitEnd(List<Long> processes) throws InterruptedException {
+    private static void awaitExit(List<Long> processes) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         while (processes.stream()
                 .flatMap(pid -> ProcessHandle.of(pid).stream())
@@ -54,7 +54,7 @@ class ClusterBenchIT {
         }
     }
 
-    private static String printed(Comparison comparison) {
+    private static String printReport(ClusterBenchResult comparison) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         comparison.print(new PrintStream(text, true, StandardCharsets.UTF_8));
         System.out.println(text.toString(StandardCharsets.UTF_8));

@@ -16,18 +16,18 @@ import org.junit.jupiter.api.io.TempDir;
 class InboxBenchIT {
 
     @Test
-    void clerksListAndCompleteWhatWasWrittenInBulk(@TempDir Path folder) throws Exception {
+    void clerksListAndCompleteWhatWasWrittenInBulk(@TempDir Path directory) throws Exception {
         Path application = Path.of(System.getProperty("chancery.test.application"));
-        List<String> said = new ArrayList<>();
+        List<String> output = new ArrayList<>();
 
-        new InboxBench(application, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), folder)
-                .measure(300, 70, 1, said::add);
+        new InboxBench(application, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), directory)
+                .measure(300, 70, 1, output::add);
 
         // One extra case is open: the template from which the others are copied.
-        assertThat(said).contains("Listed: 301 at first, 281 at last; 20 completed");
-        assertThat(Listing.OTHERS)
+        assertThat(output).contains("Listed: 301 at first, 281 at last; 20 completed");
+        assertThat(InboxListScenario.OTHERS)
                 .allSatisfy(list ->
-                        assertThat(said).anyMatch(line -> line.matches(Pattern.quote(list.name()) + " +[1-9].*")));
-        assertThat(said.getLast()).containsPattern("heap after a full collection [1-9]");
+                        assertThat(output).anyMatch(line -> line.matches(Pattern.quote(list.name()) + " +[1-9].*")));
+        assertThat(output.getLast()).containsPattern("heap after a full collection [1-9]");
     }
 }

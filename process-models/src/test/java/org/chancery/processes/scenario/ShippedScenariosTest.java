@@ -12,20 +12,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Checks;
+import org.chancery.engine.ModelCheckService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineConfig;
 import org.chancery.engine.EngineNode;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Scenarios;
-import org.chancery.engine.Scenarios.Part;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.ScenarioService.Part;
 import org.chancery.engine.ServiceBundle;
-import org.chancery.engine.trial.InMemoryLedger;
-import org.chancery.engine.trial.KeysInMemory;
-import org.chancery.processes.city.CityServices;
-import org.chancery.processes.est.EstChecks;
-import org.chancery.processes.est.EstService;
-import org.chancery.processes.evl.EvlService;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.InMemorySubjectKeyStore;
+import org.chancery.processes.city.CityServiceBundles;
+import org.chancery.processes.est.BusinessRegistrationChecks;
+import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.evl.ServiceRatingBundle;
 import org.chancery.rules.LegalClock;
 import org.chancery.rules.TestCalendar;
 import org.junit.jupiter.api.AfterAll;
@@ -37,8 +37,8 @@ class ShippedScenariosTest {
 
     private static final Actor ANALYST = new Actor("p-analyst", "it", Set.of(Actor.Role.ANALYST), Set.of());
     private static final LegalClock LEGAL = TestCalendar.legalClock();
-    private static final ServiceBundle EST = EstService.bundle(LEGAL);
-    private static final ServiceBundle EVL = EvlService.bundle(LEGAL);
+    private static final ServiceBundle REGISTRATION_SERVICE = BusinessRegistrationBundle.bundle(LEGAL);
+    private static final ServiceBundle RATING_SERVICE = ServiceRatingBundle.bundle(LEGAL);
 
     private static Engine engine;
 
@@ -50,10 +50,10 @@ class ShippedScenariosTest {
                 "engine-1",
                 new EngineConfig.Database.Memory(),
                 clock,
-                List.of(EVL, EST),
-                EstChecks.all(clock, LEGAL),
+                List.of(RATING_SERVICE, REGISTRATION_SERVICE),
+                BusinessRegistrationChecks.all(clock, LEGAL),
                 false);
-        engine = EngineNode.start(config, new InMemoryLedger(), new KeysInMemory());
+        engine = EngineNode.start(config, new InMemoryLedger(), new InMemorySubjectKeyStore());
     }
 
     @AfterAll
@@ -62,36 +62,36 @@ class ShippedScenariosTest {
     }
 
     @Test
-    void thoseOfP01HoldAndTakeEveryWay() throws IOException {
-        Scenarios.Report report = run(EST);
-        assertThat(report.reached().in("est.bpmn").ids())
-                .containsExactlyElementsOf(report.whole().in("est.bpmn").ids());
+    void businessRegistrationScenariosPassAndCoverEveryPath() throws IOException {
+        ScenarioService.Report report = run(REGISTRATION_SERVICE);
+        assertThat(report.reached().forFile("est.bpmn").ids())
+                .containsExactlyElementsOf(report.reachable().forFile("est.bpmn").ids());
         assertThat(report.reached().parts())
                 .contains(new Part("est-completeness.dmn", Part.Kind.RULE, "name-taken-first"))
                 .doesNotContain(new Part("est-invoice-quota.dmn", Part.Kind.RULE, "general-high"));
     }
 
     @Test
-    void thoseOfP25HoldBesideP01InForce() throws IOException {
-        assertThat(run(EVL).reached().parts()).extracting(Part::file).containsOnly("evl.bpmn", "evl-screening.dmn");
+    void serviceRatingScenariosPassWithBusinessRegistrationActive() throws IOException {
+        assertThat(run(RATING_SERVICE).reached().parts()).extracting(Part::file).containsOnly("evl.bpmn", "evl-screening.dmn");
     }
 
     @Test
-    void thoseOfTheCityAreCleanAndTakeEveryWay() throws IOException {
-        for (ServiceBundle service : CityServices.bundles(LEGAL)) {
-            assertThat(engine.workbench().checks().of(ANALYST, ModelFiles.read(service.resources())))
-                    .isEqualTo(new Checks.Verdict(List.of(), List.of()));
-            Scenarios.Report report = run(service);
+    void cityScenariosPassAndCoverEveryPath() throws IOException {
+        for (ServiceBundle service : CityServiceBundles.bundles(LEGAL)) {
+            assertThat(engine.workbench().checks().check(ANALYST, ModelFiles.read(service.resources())))
+                    .isEqualTo(new ModelCheckService.Result(List.of(), List.of()));
+            ScenarioService.Report report = run(service);
             String process = service.name() + ".bpmn";
-            assertThat(report.reached().in(process).ids())
-                    .containsExactlyElementsOf(report.whole().in(process).ids());
+            assertThat(report.reached().forFile(process).ids())
+                    .containsExactlyElementsOf(report.reachable().forFile(process).ids());
         }
     }
 
     @Test
-    void aScenarioPausesAndExtendsTheLegalClock() {
+    void scenarioPausesAndExtendsTheLegalClock() {
         ModelFiles files =
-                ModelFiles.read(EST.resources()).with(EST.scenarios()).with(Map.of("own.scenario", """
+                ModelFiles.read(REGISTRATION_SERVICE.resources()).with(REGISTRATION_SERVICE.scenarios()).with(Map.of("own.scenario", """
                 it is 2026-11-23 09:00
                 the applicant files as usual
                 amr pauses the clock for INSPECTION
@@ -103,22 +103,22 @@ class ShippedScenariosTest {
                 amr extends the deadline
                 due by law 2026-12-02 close
                 """));
-        Scenarios.Report report =
+        ScenarioService.Report report =
                 engine.workbench().scenarios().run(ANALYST, files, Set.of("own.scenario"), (result, left) -> true);
         assertThat(report.results().getFirst().failure()).isEmpty();
     }
 
-    private static Scenarios.Report run(ServiceBundle service) throws IOException {
-        try (Stream<Path> folder =
+    private static ScenarioService.Report run(ServiceBundle service) throws IOException {
+        try (Stream<Path> listing =
                 Files.list(Path.of("src/main/resources/org/chancery/processes", service.name(), "scenarios"))) {
-            assertThat(folder.map(file -> file.getFileName().toString()))
+            assertThat(listing.map(file -> file.getFileName().toString()))
                     .as("each file is shipped")
                     .isSubsetOf(service.scenarios().keySet());
         }
         ModelFiles files = ModelFiles.read(service.resources()).with(service.scenarios());
-        Scenarios.Report report = engine.workbench().scenarios().run(ANALYST, files);
+        ScenarioService.Report report = engine.workbench().scenarios().run(ANALYST, files);
         assertThat(report.results())
-                .hasSameSizeAs(EngineOffice.scenarios(service))
+                .hasSameSizeAs(ScenarioEngineFixture.scenarios(service))
                 .allSatisfy(
                         result -> assertThat(result.failure()).as(result.file()).isEmpty());
         return report;

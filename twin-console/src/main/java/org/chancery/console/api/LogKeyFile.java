@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.chancery.ledger.LogKeys;
+import org.chancery.ledger.LogKeyAdmin;
 
 /** The file with the log's public verifier keys, one per line, Ed25519 first. */
 public record LogKeyFile(Path path) {
@@ -16,9 +16,9 @@ public record LogKeyFile(Path path) {
         }
     }
 
-    /** Returns the key history (see {@link LogKeys#history}), or empty if it has been lost. */
+    /** Returns the key history (see {@link LogKeyAdmin#history}), or empty if it has been lost. */
     public Optional<String> history() {
-        return LogKeys.history(path.toAbsolutePath().getParent());
+        return LogKeyAdmin.history(path.toAbsolutePath().getParent());
     }
 
     /** Returns the officers who may authorise key changes, from {@code officers.vkey}; empty if the file is missing. */

@@ -16,44 +16,44 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.Facts;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardAddress;
-import org.chancery.console.shell.ShardChoice;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.ShardSelector;
 import org.chancery.engine.AuditReport;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Shards;
+import org.chancery.engine.ShardRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Rebuilds a shard's state from its ledger and lists every cell of the live database that differs. */
 @Route("audit")
 @RolesAllowed({"AUDITOR", "ADMINISTRATOR"})
-public class AuditView extends Screen implements BeforeEnterObserver {
+public class AuditView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
     private static final Logger LOG = LoggerFactory.getLogger(AuditView.class);
 
-    private final transient NodeAudit audit;
-    private final transient Refusals refusals;
-    private final transient OfficeTime time;
-    private final transient Shards shards;
-    private final transient LiveChanges live;
+    private final transient AuditRunner audit;
+    private final transient ErrorMessages errors;
+    private final transient DateTimeFormats time;
+    private final transient ShardRegistry shards;
+    private final transient UiChangeBroadcaster live;
     private final Div choice = new Div();
     private final Div integrity = new Div();
     private final Div result = new Div();
     private final NativeButton run;
     private transient Engine engine;
 
-    public AuditView(NodeAudit audit, Shards shards, Refusals refusals, OfficeTime time, LiveChanges live) {
+    public AuditView(AuditRunner audit, ShardRegistry shards, ErrorMessages errors, DateTimeFormats time, UiChangeBroadcaster live) {
         super("audit.title");
         this.audit = audit;
-        this.refusals = refusals;
+        this.errors = errors;
         this.time = time;
         this.shards = shards;
         this.live = live;
@@ -68,27 +68,27 @@ public class AuditView extends Screen implements BeforeEnterObserver {
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        ShardAddress address = ShardAddress.in(event.getLocation());
-        Engine chosen = shards.engine(address.shard());
-        if (chosen == engine) {
+        ShardUrls address = ShardUrls.from(event.getLocation());
+        Engine selected = shards.engine(address.shard());
+        if (selected == engine) {
             return;
         }
-        engine = chosen;
+        engine = selected;
         List.of(choice, result, integrity).forEach(Div::removeAll);
         run.setEnabled(true);
-        choice.add(new ShardChoice(AuditView.class, shards, address));
-        integrity.add(new IntegrityPanel(engine.integrity(), refusals, time, live));
+        choice.add(new ShardSelector(AuditView.class, shards, address));
+        integrity.add(new IntegrityPanel(engine.integrity(), errors, time, live));
     }
 
     private void start() {
         UI ui = UI.getCurrent();
         Locale locale = getLocale();
         Engine audited = engine;
-        Optional<Instant> taken = audit.begin(audited, SignedIn.actor(), outcome -> tell(ui, audited, outcome, locale));
+        Optional<Instant> runningSince = audit.start(audited, CurrentUser.actor(), outcome -> onOutcome(ui, audited, outcome, locale));
         result.removeAll();
-        if (taken.isPresent()) {
-            String text = t("audit.taken.text", time.minute(taken.get(), locale));
-            result.add(new Notice(Notice.Kind.PROBLEM, t("audit.taken"), text));
+        if (runningSince.isPresent()) {
+            String text = t("audit.taken.text", time.dateTime(runningSince.get(), locale));
+            result.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("audit.taken"), text));
             return;
         }
         run.setEnabled(false);
@@ -99,49 +99,49 @@ public class AuditView extends Screen implements BeforeEnterObserver {
     }
 
     /** Called on the audit thread. The session lock delays the update until {@link #start} has returned. */
-    private void tell(UI ui, Engine audited, NodeAudit.Outcome outcome, Locale locale) {
-        Command answer = switch (outcome) {
-            case NodeAudit.Outcome.Compared compared -> () -> show(compared.report());
-            case NodeAudit.Outcome.Refused refused -> {
-                Notice notice = refusals.notice(refused.why(), locale);
-                yield () -> end(notice);
+    private void onOutcome(UI ui, Engine audited, AuditRunner.Outcome outcome, Locale locale) {
+        Command update = switch (outcome) {
+            case AuditRunner.Outcome.Completed compared -> () -> show(compared.report());
+            case AuditRunner.Outcome.Failed failed -> {
+                MessageBanner banner = errors.banner(failed.cause(), locale);
+                yield () -> finish(banner);
             }
         };
         try {
             ui.access(() -> {
                 if (audited == engine) { // discard the result if the user has switched shards
-                    answer.execute();
+                    update.execute();
                 }
             });
-        } catch (UIDetachedException left) {
-            LOG.debug("The audit finished after its view was closed", left);
+        } catch (UIDetachedException detached) {
+            LOG.debug("The audit finished after its view was closed", detached);
         }
     }
 
-    private void end(Notice notice) {
+    private void finish(MessageBanner banner) {
         result.removeAll();
-        result.add(notice);
+        result.add(banner);
         run.setEnabled(true);
     }
 
     private void show(AuditReport report) {
         int count = report.differences().size();
-        end(
-                report.agrees()
-                        ? new Notice(Notice.Kind.DONE, t("audit.agrees"), t("audit.agrees.text"))
-                        : new Notice(Notice.Kind.PROBLEM, t("audit.differs", count), t("audit.differs.text")));
-        Facts facts = new Facts()
-                .fact(t("audit.head"), String.valueOf(report.head()))
-                .fact(t("audit.tables"), String.valueOf(report.tables()))
-                .fact(t("audit.rows"), String.valueOf(report.rows()))
-                .fact(t("audit.erased"), String.valueOf(report.erasedFields()));
+        finish(
+                report.isConsistent()
+                        ? new MessageBanner(MessageBanner.Kind.DONE, t("audit.agrees"), t("audit.agrees.text"))
+                        : new MessageBanner(MessageBanner.Kind.PROBLEM, t("audit.differs", count), t("audit.differs.text")));
+        KeyValueList facts = new KeyValueList()
+                .addItem(t("audit.head"), String.valueOf(report.head()))
+                .addItem(t("audit.tables"), String.valueOf(report.tables()))
+                .addItem(t("audit.rows"), String.valueOf(report.rows()))
+                .addItem(t("audit.erased"), String.valueOf(report.erasedFields()));
         if (report.behind() > 0) {
-            facts.fact(t("audit.behind"), String.valueOf(report.behind()));
+            facts.addItem(t("audit.behind"), String.valueOf(report.behind()));
         }
         facts.addClassName("across");
         result.add(facts);
         if (count > 0) {
-            result.add(new DifferenceRows(
+            result.add(new AuditDifferenceTable(
                     t("audit.differences"),
                     List.of(t("audit.table"), t("audit.key"), t("audit.column"), t("audit.ledger"), t("audit.live")),
                     report.differences()));

@@ -7,91 +7,91 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Section;
 import java.util.List;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.Facts;
-import org.chancery.console.shell.Field;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.Actor;
 import org.chancery.engine.AuditReport.Difference;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Integrity;
+import org.chancery.engine.IntegrityService;
 
 /** Shows the progress of the background integrity scan and the differing cells, and offers to restore them. */
 class IntegrityPanel extends Section {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Integrity integrity;
-    private final transient Refusals refusals;
-    private final transient OfficeTime time;
+    private final transient IntegrityService integrity;
+    private final transient ErrorMessages errors;
+    private final transient DateTimeFormats time;
     private final Div facts = new Div();
-    private final Div above = new Div();
+    private final Div feedback = new Div();
     private final Div alarm = new Div();
     private transient List<Difference> shown = List.of();
-    private String ground = "";
+    private String reason = "";
 
-    IntegrityPanel(Integrity integrity, Refusals refusals, OfficeTime time, LiveChanges live) {
+    IntegrityPanel(IntegrityService integrity, ErrorMessages errors, DateTimeFormats time, UiChangeBroadcaster live) {
         this.integrity = integrity;
-        this.refusals = refusals;
+        this.errors = errors;
         this.time = time;
         addClassName("integrity");
-        add(new H2(t("audit.always")), new Paragraph(t("audit.always.lead")), above, alarm, facts);
-        show();
-        live.refresh(this, this::show);
+        add(new H2(t("audit.always")), new Paragraph(t("audit.always.lead")), feedback, alarm, facts);
+        refresh();
+        live.subscribe(this, this::refresh);
     }
 
-    private void show() {
-        Integrity.Status now = integrity.status();
+    private void refresh() {
+        IntegrityService.Status status = integrity.status();
         facts.removeAll();
-        facts.add(facts(now));
-        List<Difference> differences = integrity.differences(SignedIn.actor());
+        facts.add(statusList(status));
+        List<Difference> differences = integrity.differences(CurrentUser.actor());
         if (!differences.equals(shown)) { // redraw only on change, to preserve typed input
             shown = differences;
             alarm.removeAll();
             if (!differences.isEmpty()) {
-                alarm.add(alarm(now.differing(), differences));
+                alarm.add(alarmBanner(status.differing(), differences));
             }
         }
     }
 
-    private Facts facts(Integrity.Status now) {
-        String round = now.checked()
-                .map(at -> t("audit.round.at", time.minute(at, getLocale()), String.valueOf(now.rows())))
+    private KeyValueList statusList(IntegrityService.Status status) {
+        String lastScan = status.checked()
+                .map(at -> t("audit.round.at", time.dateTime(at, getLocale()), String.valueOf(status.rows())))
                 .orElseGet(() -> t("audit.round.none"));
-        Facts told = new Facts().fact(t("audit.round"), now.isLate() ? t("audit.round.late", round) : round);
-        now.state()
-                .ifPresent(state -> told.fact(t("audit.state", String.valueOf(state.size())), new Code(state.total())));
-        now.nodes().forEach((node, found) -> told.fact(node, text(found)));
-        told.addClassName("across");
-        return told;
+        KeyValueList list = new KeyValueList().addItem(t("audit.round"), status.isStale() ? t("audit.round.late", lastScan) : lastScan);
+        status.state()
+                .ifPresent(state -> list.addItem(t("audit.state", String.valueOf(state.size())), new Code(state.total())));
+        status.nodes().forEach((node, agreement) -> list.addItem(node, describe(agreement)));
+        list.addClassName("across");
+        return list;
     }
 
-    private String text(Integrity.Agreement found) {
-        String size = String.valueOf(found.size());
-        if (found.agrees()) {
+    private String describe(IntegrityService.PeerComparison agreement) {
+        String size = String.valueOf(agreement.size());
+        if (agreement.isConsistent()) {
             return t("audit.node.agrees", size);
         }
-        return found.tables().equals(Integrity.Agreement.SOMEWHERE)
+        return agreement.tables().equals(IntegrityService.PeerComparison.UNKNOWN_TABLES)
                 ? t("audit.node.recorded-differently", size)
-                : t("audit.node.differs", size, String.join(", ", found.tables()));
+                : t("audit.node.differs", size, String.join(", ", agreement.tables()));
     }
 
-    private Notice alarm(long count, List<Difference> differences) {
-        Div act = new Div();
-        boolean rows = differences.stream().anyMatch(cell -> !cell.key().equals("*"));
-        if (rows && SignedIn.actor().is(Actor.Role.ADMINISTRATOR)) {
-            act.add(restoring());
-        } else if (rows) {
-            act.add(new Paragraph(t("audit.restore.others")));
+    private MessageBanner alarmBanner(long count, List<Difference> differences) {
+        Div actions = new Div();
+        boolean restorable = differences.stream().anyMatch(cell -> !cell.key().equals("*"));
+        if (restorable && CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+            actions.add(restoreForm());
+        } else if (restorable) {
+            actions.add(new Paragraph(t("audit.restore.others")));
         }
-        return new Notice(
-                Notice.Kind.PROBLEM,
+        return new MessageBanner(
+                MessageBanner.Kind.PROBLEM,
                 t("audit.wrong", String.valueOf(count)),
                 t("audit.wrong.text"),
-                new DifferenceRows(
+                new AuditDifferenceTable(
                         t("audit.differences"),
                         List.of(
                                 t("audit.table"),
@@ -100,31 +100,31 @@ class IntegrityPanel extends Section {
                                 t("audit.ledger"),
                                 t("audit.live")),
                         differences),
-                act);
+                actions);
     }
 
-    private Div restoring() {
-        Field field = Field.ground(
-                "restore-ground", t("audit.restore.ground"), t("audit.restore.hint"), ground, text -> ground = text);
+    private Div restoreForm() {
+        LabelledField field = LabelledField.reasonInput(
+                "restore-ground", t("audit.restore.ground"), t("audit.restore.hint"), reason, text -> reason = text);
         NativeButton restore = new NativeButton(t("audit.restore"), click -> restore());
         restore.addClassNames("action", "primary");
         return new Div(field, restore);
     }
 
     private void restore() {
-        above.removeAll();
+        feedback.removeAll();
         try {
-            int restored = integrity.restore(SignedIn.actor(), ground);
-            ground = "";
-            above.add(new Notice(
-                    Notice.Kind.DONE, t("audit.restored", String.valueOf(restored)), t("audit.restored.text")));
-        } catch (EngineException.InvalidInput unacceptable) {
-            String problems = String.join(" ", refusals.problems(unacceptable, getLocale()));
-            above.add(new Notice(Notice.Kind.PROBLEM, t("finding.unacceptable"), problems));
-        } catch (EngineException refusal) {
-            above.add(refusals.notice(refusal, getLocale()));
+            int restored = integrity.restore(CurrentUser.actor(), reason);
+            reason = "";
+            feedback.add(new MessageBanner(
+                    MessageBanner.Kind.DONE, t("audit.restored", String.valueOf(restored)), t("audit.restored.text")));
+        } catch (EngineException.InvalidInput invalid) {
+            String problems = String.join(" ", errors.problems(invalid, getLocale()));
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("finding.unacceptable"), problems));
+        } catch (EngineException error) {
+            feedback.add(errors.banner(error, getLocale()));
         }
-        show();
+        refresh();
     }
 
     private String t(String key, Object... parameters) {

@@ -15,145 +15,145 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.workbench.Bench;
-import org.chancery.console.workbench.DraftScreen;
-import org.chancery.console.workbench.OpenDraft;
-import org.chancery.console.workbench.Tab;
-import org.chancery.engine.Backtests;
-import org.chancery.engine.Backtests.Run;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.workbench.AbstractDraftView;
+import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.DraftTab;
+import org.chancery.engine.BacktestService;
+import org.chancery.engine.BacktestService.Run;
 import org.chancery.engine.EngineException;
 
 /** Shows which past cases a draft would have affected. A run continues if the user leaves, and reappears on return. */
 @Route("workbench/backtest")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
-public class BacktestView extends DraftScreen {
+public class BacktestView extends AbstractDraftView {
 
     private static final long serialVersionUID = 1;
-    private static final Duration PACE = Duration.ofMillis(300);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final transient Clock clock;
-    private final OrderForm order = new OrderForm(this::start);
-    private final Div found = new Div();
+    private final BacktestOptionsForm form = new BacktestOptionsForm(this::start);
+    private final Div results = new Div();
     private final Div page = new Div();
-    private transient OpenDraft draft;
+    private transient DraftSession draft;
 
-    public BacktestView(Bench bench, Clock clock) {
-        super(Tab.BACKTEST, bench);
+    public BacktestView(WorkbenchContext context, Clock clock) {
+        super(DraftTab.BACKTEST, context);
         this.clock = clock;
         Paragraph lead = new Paragraph(t("backtest.lead"));
         lead.addClassName("backtest-lead");
         Div method = new Div();
         Stream.of("taken", "verdicts", "assumed", "which", "limits")
                 .forEach(part -> method.add(new Paragraph(t("backtest.method." + part))));
-        NativeDetails how = new NativeDetails(t("backtest.method"), method);
-        how.addClassName("backtest-method");
+        NativeDetails details = new NativeDetails(t("backtest.method"), method);
+        details.addClassName("backtest-method");
         page.addClassName("backtest");
-        page.add(lead, order, found, how);
+        page.add(lead, form, results, details);
     }
 
     @Override
-    protected Component content(OpenDraft open) {
+    protected Component createContent(DraftSession open) {
         draft = open;
-        show(backtests().last(draft.actor(), draft.files()), false);
+        show(backtests().findLatest(draft.actor(), draft.files()), false);
         return page;
     }
 
-    private Backtests backtests() {
-        return bench.workbench().backtests();
+    private BacktestService backtests() {
+        return context.workbench().backtests();
     }
 
-    private void start(OrderForm.Chosen chosen) {
-        attempt(() -> {
-            Backtests.Order what = new Backtests.Order(
+    private void start(BacktestOptionsForm.Options options) {
+        tryExecute(() -> {
+            BacktestService.Request request = new BacktestService.Request(
                     draft.draft().service(),
                     draft.files(),
-                    chosen.since(clock.instant()),
-                    chosen.most(),
-                    chosen.open());
-            show(Optional.of(backtests().run(draft.actor(), backtests().start(draft.actor(), what))), true);
+                    options.since(clock.instant()),
+                    options.maxCases(),
+                    options.includeOpen());
+            show(Optional.of(backtests().get(draft.actor(), backtests().start(draft.actor(), request))), true);
         });
     }
 
-    /** @param awaited whether the user is waiting for the run, so that focus should move to it */
-    private void show(Optional<Run> last, boolean awaited) {
-        found.removeAll();
-        order.allow(last.filter(run -> run.state() == Backtests.State.RUNNING).isEmpty());
+    /** @param moveFocus whether the user is waiting for the run, so that focus should move to it */
+    private void show(Optional<Run> last, boolean moveFocus) {
+        results.removeAll();
+        form.setStartEnabled(last.filter(run -> run.state() == BacktestService.State.RUNNING).isEmpty());
         if (last.isEmpty()) {
             Paragraph none = new Paragraph(t("backtest.none"));
             none.addClassName("empty");
-            found.add(none);
+            results.add(none);
             return;
         }
         Run run = last.get();
         switch (run.state()) {
-            case RUNNING -> running(run, awaited);
-            case FINISHED -> found.add(new Findings(bench, draft, run, Listing.of(this::parameter), awaited));
+            case RUNNING -> showProgress(run, moveFocus);
+            case FINISHED -> results.add(new BacktestResultPanel(context, draft, run, BacktestCaseQuery.of(this::parameter), moveFocus));
             case CANCELLED, FAILED -> {
-                found.add(new Notice(
-                        run.state() == Backtests.State.FAILED ? Notice.Kind.PROBLEM : Notice.Kind.NOTE,
+                results.add(new MessageBanner(
+                        run.state() == BacktestService.State.FAILED ? MessageBanner.Kind.PROBLEM : MessageBanner.Kind.NOTE,
                         t("backtest." + run.state()),
                         t("backtest." + run.state() + ".text", run.done(), run.total())));
-                if (awaited) {
-                    order.focus();
+                if (moveFocus) {
+                    form.focus();
                 }
             }
         }
     }
 
-    private void running(Run run, boolean awaited) {
+    private void showProgress(Run run, boolean moveFocus) {
         Element bar = new Element("progress").setAttribute("aria-label", t("backtest.progress"));
-        Span words = new Span();
+        Span label = new Span();
         NativeButton cancel = new NativeButton(
-                t("backtest.cancel"), click -> attempt(() -> backtests().cancel(draft.actor(), run.id())));
+                t("backtest.cancel"), click -> tryExecute(() -> backtests().cancel(draft.actor(), run.id())));
         cancel.addClassName("action");
         cancel.setId("backtest-cancel");
         Div progress = new Div();
         progress.addClassName("backtest-progress");
         progress.getElement().appendChild(bar);
-        progress.add(words, cancel);
-        found.add(progress);
-        if (awaited) {
+        progress.add(label, cancel);
+        results.add(progress);
+        if (moveFocus) {
             cancel.focus();
         }
-        follow(UI.getCurrent(), run, progress, words, awaited);
+        pollProgress(UI.getCurrent(), run, progress, label, moveFocus);
     }
 
     /** Polls until the run ends or the progress bar is replaced. */
-    private void follow(UI ui, Run run, Div progress, Span words, boolean awaited) {
+    private void pollProgress(UI ui, Run run, Div progress, Span label, boolean moveFocus) {
         progress.getElement()
                 .getChild(0)
                 .setAttribute("max", String.valueOf(Math.max(1, run.total())))
                 .setAttribute("value", String.valueOf(run.done()));
-        words.setText(t("backtest.progress.counts", run.done(), run.total()));
-        Runnable look = () -> attemptQuietly(() -> {
-            Run now = backtests().run(draft.actor(), run.id());
-            if (now.state() == Backtests.State.RUNNING) {
-                follow(ui, now, progress, words, awaited);
+        label.setText(t("backtest.progress.counts", run.done(), run.total()));
+        Runnable poll = () -> tryRead(() -> {
+            Run now = backtests().get(draft.actor(), run.id());
+            if (now.state() == BacktestService.State.RUNNING) {
+                pollProgress(ui, now, progress, label, moveFocus);
             } else {
-                show(Optional.of(now), awaited);
+                show(Optional.of(now), moveFocus);
             }
         });
-        bench.live().after(PACE, () -> {
+        context.live().schedule(POLL_INTERVAL, () -> {
             try {
                 ui.access(() -> {
-                    if (LiveChanges.isOpen(ui) && progress.isAttached()) {
-                        look.run();
+                    if (UiChangeBroadcaster.isOpen(ui) && progress.isAttached()) {
+                        poll.run();
                     }
                 });
-            } catch (UIDetachedException gone) {
+            } catch (UIDetachedException detached) {
                 return; // the run continues without this page
             }
         });
     }
 
     /** Runs a read and shows any error, without first clearing the current banner. */
-    private void attemptQuietly(Runnable reading) {
+    private void tryRead(Runnable action) {
         try {
-            reading.run();
-        } catch (EngineException refusal) {
-            say(bench.refusals().notice(refusal, getLocale()));
+            action.run();
+        } catch (EngineException error) {
+            showMessage(context.errors().banner(error, getLocale()));
         }
     }
 }

@@ -11,95 +11,95 @@ import jakarta.annotation.security.RolesAllowed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardsLeftOut;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Operations.Batch;
-import org.chancery.engine.Shards;
+import org.chancery.engine.ProcessAdminService.Batch;
+import org.chancery.engine.ShardRegistry;
 
 /** Lists the latest batches, or shows the batch whose id is in the URL. */
 @Route("batches")
 @RolesAllowed({"PROCESS_OPERATOR", "AUDITOR", "ADMINISTRATOR"})
-public class BatchesView extends Screen implements BeforeEnterObserver {
+public class BatchesView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Workshop workshop;
+    private final transient ProcessAdminContext context;
     private final Div content = new Div();
-    private final Div head = new Div();
+    private final Div header = new Div();
     private transient Runnable refresh = () -> {};
 
     /** The ids and states of the rendered rows. Progress is updated in place. */
-    private transient List<String> drawn = List.of();
+    private transient List<String> rendered = List.of();
 
-    private final transient Map<String, BatchProgress> bars = new HashMap<>();
+    private final transient Map<String, BatchProgressBar> bars = new HashMap<>();
 
-    public BatchesView(Workshop workshop, Shards shards, LiveChanges live) {
+    public BatchesView(ProcessAdminContext context, ShardRegistry shards, UiChangeBroadcaster live) {
         super("batches.title");
-        this.workshop = workshop;
+        this.context = context;
         addClassNames("wide", "workshop");
-        add(head, new ShardsLeftOut(shards, live), content);
-        live.refresh(this, () -> refresh.run());
+        add(header, new UnavailableShardsBanner(shards, live), content);
+        live.subscribe(this, () -> refresh.run());
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        head.removeAll();
+        header.removeAll();
         content.removeAll();
-        event.getLocation().getQueryParameters().getSingleParameter("id").ifPresentOrElse(this::one, this::all);
+        event.getLocation().getQueryParameters().getSingleParameter("id").ifPresentOrElse(this::showBatch, this::showAll);
     }
 
-    private void one(String id) {
-        Batch batch = workshop.operations()
-                .batch(SignedIn.actor(), id)
+    private void showBatch(String id) {
+        Batch batch = context.adminService()
+                .findBatch(CurrentUser.actor(), id)
                 .orElseThrow(() -> new EngineException.NotFound("batch", id));
-        head.add(
-                Workshop.styled(new Anchor("batches", t("batches.title")), "back"),
+        header.add(
+                ProcessAdminContext.styled(new Anchor("batches", t("batches.title")), "back"),
                 new H1(t("batch.order." + batch.request().act(), batch.total())));
-        BatchPanel panel = new BatchPanel(workshop, batch);
+        BatchPanel panel = new BatchPanel(context, batch);
         content.add(panel);
         refresh = panel::refresh;
     }
 
-    private void all() {
-        head.add(new H1(t("batches.title")), Workshop.styled(new Paragraph(t("batches.lead")), "lead"));
-        content.add(Workshop.styled(new Div(new Paragraph(t("batches.none"))), "empty"));
-        drawn = List.of();
-        refresh = this::list;
-        list();
+    private void showAll() {
+        header.add(new H1(t("batches.title")), ProcessAdminContext.styled(new Paragraph(t("batches.lead")), "lead"));
+        content.add(ProcessAdminContext.styled(new Div(new Paragraph(t("batches.none"))), "empty"));
+        rendered = List.of();
+        refresh = this::refreshList;
+        refreshList();
     }
 
-    private void list() {
-        List<Batch> batches = workshop.operations().batches(SignedIn.actor());
+    private void refreshList() {
+        List<Batch> batches = context.adminService().batches(CurrentUser.actor());
         List<String> now =
                 batches.stream().map(batch -> batch.id() + batch.state()).toList();
-        if (!now.equals(drawn)) {
-            drawn = now;
-            draw(batches);
+        if (!now.equals(rendered)) {
+            rendered = now;
+            render(batches);
         }
         batches.forEach(batch -> bars.get(batch.id()).show(batch));
     }
 
-    private void draw(List<Batch> batches) {
-        Rows rows = new Rows(
+    private void render(List<Batch> batches) {
+        DataTable rows = new DataTable(
                 t("batches.title"),
                 List.of(t("batch.act"), t("batch.service"), t("batch.by"), t("batch.state"), t("batch.progress")));
         bars.clear();
         Map<String, String> services = new HashMap<>();
         for (Batch batch : batches) {
-            bars.put(batch.id(), new BatchProgress());
-            rows.row(
+            bars.put(batch.id(), new BatchProgressBar());
+            rows.addRow(
                     new Anchor(
-                            Workshop.address("batches", "id", batch.id()),
+                            ProcessAdminContext.url("batches", "id", batch.id()),
                             t("batch.order." + batch.request().act(), batch.total())),
-                    text(services.computeIfAbsent(batch.service(), key -> workshop.service(key, getLocale()))),
+                    text(services.computeIfAbsent(batch.service(), key -> context.serviceTitle(key, getLocale()))),
                     new Div(
-                            new Div(workshop.person(batch.by(), this)),
-                            Workshop.styled(text(workshop.time().minute(batch.at(), getLocale())), "muted")),
-                    Workshop.styled(text(t("batch.state." + batch.state())), "tag"),
+                            new Div(context.personName(batch.by(), this)),
+                            ProcessAdminContext.styled(text(context.time().dateTime(batch.at(), getLocale())), "muted")),
+                    ProcessAdminContext.styled(text(t("batch.state." + batch.state())), "tag"),
                     bars.get(batch.id()));
         }
         content.removeAll();

@@ -2,9 +2,9 @@ package org.chancery.console.cases;
 
 import com.vaadin.flow.component.html.Div;
 import java.util.Map;
-import org.chancery.console.diagram.Diagram;
-import org.chancery.console.shell.ModelTexts;
-import org.chancery.engine.Cases;
+import org.chancery.console.diagram.BpmnViewer;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 
 /** Shows a case's model with its current and completed elements. */
@@ -13,23 +13,23 @@ class CaseDiagram extends Div {
     private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
-    private final transient ModelTexts texts;
-    private Diagram diagram;
-    private String drawn = "";
+    private final transient ModelTextCache texts;
+    private BpmnViewer diagram;
+    private String renderedDefinitionId = "";
 
-    CaseDiagram(Engine engine, ModelTexts texts) {
+    CaseDiagram(Engine engine, ModelTextCache texts) {
         this.engine = engine;
         this.texts = texts;
         addClassName("diagram-place");
     }
 
-    void show(Cases.View view) {
-        Map<String, String> names = texts.of(view.definitionId(), getLocale());
-        if (!drawn.equals(view.definitionId())) {
+    void show(CaseService.View view) {
+        Map<String, String> names = texts.get(view.definitionId(), getLocale());
+        if (!renderedDefinitionId.equals(view.definitionId())) {
             removeAll();
-            diagram = new Diagram();
+            diagram = new BpmnViewer();
             add(diagram);
-            drawn = view.definitionId();
+            renderedDefinitionId = view.definitionId();
         }
         diagram.show(
                 engine.models().diagram(view.definitionId()),

@@ -12,114 +12,114 @@ import com.vaadin.flow.router.Route;
 import com.vaadin.flow.router.RouterLink;
 import jakarta.annotation.security.PermitAll;
 import java.util.List;
-import org.chancery.console.access.People;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.city.CaseExhibits;
-import org.chancery.console.city.ExhibitsPanel;
-import org.chancery.console.clock.ClockPanel;
-import org.chancery.console.clock.ClockPanels;
-import org.chancery.console.erasures.ErasureWords;
-import org.chancery.console.erasures.OwnErasure;
-import org.chancery.console.papers.Folders;
-import org.chancery.console.ratings.OwnRating;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.ModelTexts;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.TermNames;
-import org.chancery.engine.Cases;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.city.CaseEvidenceController;
+import org.chancery.console.city.CaseEvidencePanel;
+import org.chancery.console.sla.SlaPanel;
+import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.console.erasures.ErasureFormatter;
+import org.chancery.console.erasures.ApplicantErasurePanel;
+import org.chancery.console.documents.DocumentPanelFactory;
+import org.chancery.console.ratings.ApplicantRatingPanel;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.TermNameResolver;
+import org.chancery.engine.CaseService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Seals;
-import org.chancery.engine.Shards;
-import org.chancery.engine.Tasks;
+import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.UserTaskService;
 
 /** Shows a case: its status, its data and each step with its ledger entry. */
 @Route("case")
 @PermitAll
-public class CaseView extends Screen implements HasUrlParameter<String> {
+public class CaseView extends AbstractConsoleView implements HasUrlParameter<String> {
 
     private static final long serialVersionUID = 1;
 
     /** Selects the current state of a case. */
     static final long NOW = -1;
 
-    private record Shown(long at, Cases.View view, List<Cases.Step> steps, List<Tasks.Task> mine, Seals.Seal seal) {
+    private record ViewState(long at, CaseService.View view, List<CaseService.Step> steps, List<UserTaskService.Task> userTasks, CaseCertificationService.Certification certification) {
 
-        Shown with(Seals.Seal other) {
-            return new Shown(at, view, steps, mine, other);
+        ViewState withCertification(CaseCertificationService.Certification other) {
+            return new ViewState(at, view, steps, userTasks, other);
         }
     }
 
     private final transient Engine engine;
-    private final transient ModelTexts texts;
-    private final transient OfficeTime time;
-    private final transient People people;
-    private final Div past = new Div();
-    private final CaseHead head;
-    private final ClockPanel clock;
+    private final transient ModelTextCache texts;
+    private final transient DateTimeFormats time;
+    private final transient DisplayNameResolver people;
+    private final Div historyBanner = new Div();
+    private final CaseHeader header;
+    private final SlaPanel clock;
     private final CaseDiagram diagram;
-    private final CaseStanding standing;
-    private final CaseFacts facts;
-    private final transient Folders folders;
-    private final Div papers = new Div();
-    private final Section trail = new Section();
-    private final SealPanel seal;
-    private final Section seals;
-    private final transient Refusals refusals;
-    private transient TypedGrounds typed = new TypedGrounds();
-    private final OwnErasure own;
-    private final OwnRating rating;
-    private final RatedCase rated;
-    private final ExhibitsPanel evidence;
-    private transient Shown shown;
+    private final CaseStatusPanel status;
+    private final CaseFieldsPanel fields;
+    private final transient DocumentPanelFactory documentPanels;
+    private final Div documents = new Div();
+    private final Section history = new Section();
+    private final CertificationPanel certificationPanel;
+    private final Section certificationSection;
+    private final transient ErrorMessages errors;
+    private transient UnsentReasons unsentReasons = new UnsentReasons();
+    private final ApplicantErasurePanel erasurePanel;
+    private final ApplicantRatingPanel rating;
+    private final RatedCasePanel rated;
+    private final CaseEvidencePanel evidence;
+    private transient ViewState shown;
     private String number = "";
     private long at = NOW;
-    private long told = NOW;
+    private long announcedAt = NOW;
 
     public CaseView(
             Engine engine,
-            Shards shards,
-            ModelTexts texts,
-            OfficeTime time,
-            People people,
-            Refusals refusals,
-            ErasureWords erasures,
-            ClockPanels clocks,
-            Folders folders,
-            CaseExhibits exhibits,
-            LiveChanges live) {
+            ShardRegistry shards,
+            ModelTextCache texts,
+            DateTimeFormats time,
+            DisplayNameResolver people,
+            ErrorMessages errors,
+            ErasureFormatter erasures,
+            SlaPanelFactory slaPanels,
+            DocumentPanelFactory documentPanels,
+            CaseEvidenceController evidencePanels,
+            UiChangeBroadcaster live) {
         super("case.title");
         this.engine = engine;
         this.texts = texts;
         this.time = time;
         this.people = people;
-        this.refusals = refusals;
-        this.head = new CaseHead(shards, time);
-        this.clock = clocks.panel();
+        this.errors = errors;
+        this.header = new CaseHeader(shards, time);
+        this.clock = slaPanels.create();
         this.diagram = new CaseDiagram(engine, texts);
-        this.standing = new CaseStanding(texts);
-        this.facts = new CaseFacts(texts);
-        this.folders = folders;
-        this.seal = new SealPanel(time);
-        this.seals = new Section(seal);
-        this.rating = new OwnRating(engine, refusals);
-        this.rated = new RatedCase(engine, texts, time, H2::new);
-        this.evidence = exhibits.panel(H2::new);
-        this.own = new OwnErasure(engine, refusals, erasures);
+        this.status = new CaseStatusPanel(texts);
+        this.fields = new CaseFieldsPanel(texts);
+        this.documentPanels = documentPanels;
+        this.certificationPanel = new CertificationPanel(time);
+        this.certificationSection = new Section(certificationPanel);
+        this.rating = new ApplicantRatingPanel(engine, errors);
+        this.rated = new RatedCasePanel(engine, texts, time, H2::new);
+        this.evidence = evidencePanels.panel(H2::new);
+        this.erasurePanel = new ApplicantErasurePanel(engine, errors, erasures);
         addClassNames("wide", "case-page");
-        RouterLink back = new RouterLink(t("case.back"), CasesView.class);
+        RouterLink back = new RouterLink(t("case.back"), CaseListView.class);
         back.addClassName("back");
-        past.addClassName("case-past");
-        papers.addClassName("case-papers");
-        Div where = new Div(diagram, standing);
+        historyBanner.addClassName("case-past");
+        documents.addClassName("case-papers");
+        Div where = new Div(diagram, status);
         where.addClassName("where");
-        Div below = new Div(facts, trail);
+        Div below = new Div(fields, history);
         below.addClassName("below");
-        add(back, past, head, clock, rating, rated, where, evidence, seals, papers, below, own);
-        live.refresh(this, this::show);
+        add(back, historyBanner, header, clock, rating, rated, where, evidence, certificationSection, documents, below, erasurePanel);
+        live.subscribe(this, this::refresh);
     }
 
     @Override
@@ -127,24 +127,24 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         number = caseNumber;
         at = event.getLocation()
                 .getQueryParameters()
-                .getSingleParameter(Trail.AT)
-                .map(leaf -> leaf(caseNumber, leaf))
+                .getSingleParameter(CaseHistoryList.AT_PARAMETER)
+                .map(leaf -> parseLeaf(caseNumber, leaf))
                 .orElse(NOW);
-        typed = new TypedGrounds();
-        told = NOW;
-        past.removeAll();
+        unsentReasons = new UnsentReasons();
+        announcedAt = NOW;
+        historyBanner.removeAll();
         shown = null; // force a redraw, even if the URL is unchanged
-        papers.removeAll();
-        show();
+        documents.removeAll();
+        refresh();
         if (at == NOW) {
-            papers.add(folders.panel(number, H2::new));
+            documents.add(documentPanels.create(number, H2::new));
         } else {
             // the link that leads here is far down the page
-            past.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
+            historyBanner.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
         }
     }
 
-    private static long leaf(String caseNumber, String text) {
+    private static long parseLeaf(String caseNumber, String text) {
         if (!text.matches("\\d{1,18}")) {
             throw new EngineException.NotFound("transition", caseNumber + "/" + text);
         }
@@ -152,60 +152,60 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
     }
 
     /** Called on every change in the system. Redraws only if this case has changed. */
-    private void show() {
-        Cases.View view = at == NOW
-                ? engine.cases().view(SignedIn.actor(), number)
-                : engine.cases().view(SignedIn.actor(), number, at);
+    private void refresh() {
+        CaseService.View view = at == NOW
+                ? engine.cases().view(CurrentUser.actor(), number)
+                : engine.cases().view(CurrentUser.actor(), number, at);
         rating.show(view.summary(), at == NOW);
         rated.show(number);
-        List<Cases.Step> steps = engine.cases().trail(SignedIn.actor(), number);
-        List<Tasks.Task> mine = at == NOW ? engine.tasks().inbox(SignedIn.actor(), number) : List.of();
-        Seals.Seal signed = at == NOW || shown == null ? engine.seals().of(SignedIn.actor(), number) : shown.seal();
-        Shown now = new Shown(at, view, steps, mine, shown == null ? signed : signed.after(shown.seal()));
-        Shown before = shown;
+        List<CaseService.Step> steps = engine.cases().auditTrail(CurrentUser.actor(), number);
+        List<UserTaskService.Task> userTasks = at == NOW ? engine.tasks().inbox(CurrentUser.actor(), number) : List.of();
+        CaseCertificationService.Certification certification = at == NOW || shown == null ? engine.certifications().get(CurrentUser.actor(), number) : shown.certification();
+        ViewState now = new ViewState(at, view, steps, userTasks, shown == null ? certification : certification.stabilize(shown.certification()));
+        ViewState before = shown;
         shown = now;
-        if (before == null || !now.equals(before.with(now.seal()))) {
-            show(now);
+        if (before == null || !now.equals(before.withCertification(now.certification()))) {
+            render(now);
         } else if (!now.equals(before)) {
             // Witnesses sign constantly, and redrawing a link under the pointer would lose the click.
-            past(now);
-            seal(view, now.seal());
+            updateHistoryBanner(now);
+            showCertification(view, now.certification());
         }
     }
 
-    private void show(Shown now) {
-        Cases.View view = now.view();
-        past(now);
-        retitle(view.summary().title().isEmpty() ? number : view.summary().title());
-        head.show(view.summary());
+    private void render(ViewState now) {
+        CaseService.View view = now.view();
+        updateHistoryBanner(now);
+        setPageTitle(view.summary().title().isEmpty() ? number : view.summary().title());
+        header.show(view.summary());
         clock.show(now.at() == NOW ? number : "");
         diagram.show(view);
-        Elements elements = Elements.in(engine.models().diagram(view.definitionId()));
-        standing.show(view, elements, now.mine(), now.at() == NOW);
-        facts.show(view);
+        BpmnElementClassifier elements = BpmnElementClassifier.parse(engine.models().diagram(view.definitionId()));
+        status.show(view, elements, now.userTasks(), now.at() == NOW);
+        fields.show(view);
         evidence.show(number);
-        seal(view, now.seal());
-        trail.removeAll();
-        trail.add(
+        showCertification(view, now.certification());
+        history.removeAll();
+        history.add(
                 new H2(t("trail.title")),
-                pageLink(),
-                new Trail(number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people, engine));
+                proofPageLink(),
+                new CaseHistoryList(number, now.at(), view.definitionId(), elements, now.steps(), texts, time, people, engine));
     }
 
     /**
      * Marks a past state with a banner and hides actions that apply only to the current state. An unchanged banner is
      * not redrawn, because screen readers would announce it again.
      */
-    private void past(Shown now) {
-        seals.setVisible(now.at() == NOW);
-        own.show(number);
-        own.setVisible(own.isVisible() && now.at() == NOW);
-        if (told == now.at()) {
+    private void updateHistoryBanner(ViewState now) {
+        certificationSection.setVisible(now.at() == NOW);
+        erasurePanel.show(number);
+        erasurePanel.setVisible(erasurePanel.isVisible() && now.at() == NOW);
+        if (announcedAt == now.at()) {
             return;
         }
-        told = now.at();
-        past.removeAll();
-        if (told == NOW) {
+        announcedAt = now.at();
+        historyBanner.removeAll();
+        if (announcedAt == NOW) {
             return;
         }
         RouterLink back = new RouterLink(t("case.past.back"), CaseView.class, number);
@@ -213,23 +213,23 @@ public class CaseView extends Screen implements HasUrlParameter<String> {
         now.steps().stream()
                 .filter(step -> step.leaf() == now.at())
                 .findFirst()
-                .ifPresent(step -> past.add(new Notice(
-                        Notice.Kind.NOTE,
-                        t("case.past", String.valueOf(now.at()), time.second(step.at(), getLocale())),
+                .ifPresent(step -> historyBanner.add(new MessageBanner(
+                        MessageBanner.Kind.NOTE,
+                        t("case.past", String.valueOf(now.at()), time.dateTimeWithSeconds(step.at(), getLocale())),
                         t("case.past.text"),
                         back)));
     }
 
-    private void seal(Cases.View view, Seals.Seal now) {
-        TermNames names = new TermNames(view.definitionId(), texts, time, getLocale(), this::getTranslation);
-        seal.show(
+    private void showCertification(CaseService.View view, CaseCertificationService.Certification now) {
+        TermNameResolver names = new TermNameResolver(view.definitionId(), texts, time, getLocale(), this::getTranslation);
+        certificationPanel.show(
                 number,
                 now,
-                new DeviationItem.Shared(
-                        engine.seals(), number, view.definitionId(), refusals, time, people, typed, names));
+                new DeviationItem.Context(
+                        engine.certifications(), number, view.definitionId(), errors, time, people, unsentReasons, names));
     }
 
-    private Paragraph pageLink() {
+    private Paragraph proofPageLink() {
         Anchor page = new Anchor("receipts/" + number, t("case.page"));
         page.getElement().setAttribute("download", true);
         page.setRouterIgnore(true);

@@ -7,18 +7,18 @@ import com.vaadin.flow.component.html.Paragraph;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.access.People;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.Field;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Sentence;
-import org.chancery.console.shell.TermNames;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.StructuredMessageParagraph;
+import org.chancery.console.shell.TermNameResolver;
 import org.chancery.engine.Actor;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Seals;
-import org.chancery.ledger.Harmless;
+import org.chancery.engine.CaseCertificationService;
+import org.chancery.ledger.TextSanitizer;
 
 /** Shows one finding of a case. Authorised users can propose a reason for it or confirm another user's proposal. */
 class DeviationItem extends Div {
@@ -26,155 +26,155 @@ class DeviationItem extends Div {
     private static final long serialVersionUID = 1;
 
     /** State shared by all items of a case. */
-    record Shared(
-            Seals seals,
+    record Context(
+            CaseCertificationService certification,
             String number,
             String definitionId,
-            Refusals refusals,
-            OfficeTime time,
-            People people,
-            TypedGrounds typed,
-            TermNames names) {}
+            ErrorMessages errors,
+            DateTimeFormats time,
+            DisplayNameResolver people,
+            UnsentReasons unsentReasons,
+            TermNameResolver names) {}
 
-    private final transient Shared with;
-    private final transient Seals.Remark remark;
-    private final Div above = new Div();
+    private final transient Context context;
+    private final transient CaseCertificationService.Finding finding;
+    private final Div feedback = new Div();
 
-    DeviationItem(Shared with, Seals.Remark remark) {
-        this.with = with;
-        this.remark = remark;
+    DeviationItem(Context context, CaseCertificationService.Finding finding) {
+        this.context = context;
+        this.finding = finding;
         addClassName("finding");
         String language = getLocale().getLanguage().equals("en") ? "en" : "zh";
-        String element = remark.place().element();
-        Paragraph place = new Paragraph(t(
-                remark.deviation() ? "finding.deviation" : "finding.notjudged",
+        String element = finding.ref().element();
+        Paragraph location = new Paragraph(t(
+                finding.deviation() ? "finding.deviation" : "finding.notjudged",
                 element.isEmpty()
                         ? "–"
-                        : Harmless.of(with.names().element(element).orElse(element)),
-                String.valueOf(remark.place().leaf())));
-        place.addClassName("finding-place");
-        add(place, new Sentence(remark.words().get(language), with.names()), signed());
-        if (remark.deviation()) {
-            remark.recorded().ifPresentOrElse(this::recorded, this::open);
+                        : TextSanitizer.sanitize(context.names().elementName(element).orElse(element)),
+                String.valueOf(finding.ref().leaf())));
+        location.addClassName("finding-place");
+        add(location, new StructuredMessageParagraph(finding.messages().get(language), context.names()), signedText());
+        if (finding.deviation()) {
+            finding.recorded().ifPresentOrElse(this::showRecorded, this::showOpen);
         }
     }
 
     /** Returns whether this item is for the same location, case number and model. */
-    boolean isOf(Seals.Place place, Shared another) {
-        return remark.place().equals(place)
-                && with.number().equals(another.number())
-                && with.definitionId().equals(another.definitionId());
+    boolean matches(CaseCertificationService.FindingRef location, Context other) {
+        return finding.ref().equals(location)
+                && context.number().equals(other.number())
+                && context.definitionId().equals(other.definitionId());
     }
 
     /** Returns whether this item already shows the given state of the finding. */
-    boolean shows(Seals.Remark now) {
-        return remark.equals(now);
+    boolean isUpToDate(CaseCertificationService.Finding now) {
+        return finding.equals(now);
     }
 
     /** Shows the text exactly as witnesses sign it, for comparison with a certificate. */
-    private Paragraph signed() {
+    private Paragraph signedText() {
         Paragraph raw =
-                new Paragraph(new Code(Harmless.of(remark.words().get("en").plain())));
+                new Paragraph(new Code(TextSanitizer.sanitize(finding.messages().get("en").plain())));
         raw.addClassName("as-signed");
         raw.getElement().setAttribute("lang", "en");
         return raw;
     }
 
-    private void recorded(Seals.Confirmation confirmation) {
-        Optional<Seals.Proposal> ground = remark.proposals().stream()
+    private void showRecorded(CaseCertificationService.Confirmation confirmation) {
+        Optional<CaseCertificationService.Proposal> confirmed = finding.proposals().stream()
                 .filter(one -> one.leaf() == confirmation.proposal())
                 .findFirst();
-        Div told = new Div();
-        told.addClassName("inset");
-        told.add(new Paragraph(t("finding.recorded", String.valueOf(confirmation.leaf()))));
-        ground.ifPresent(one -> told.add(ground(one)));
-        told.add(new Paragraph(t("finding.confirmed", who(confirmation.by()), at(confirmation.by()))));
-        add(told);
+        Div inset = new Div();
+        inset.addClassName("inset");
+        inset.add(new Paragraph(t("finding.recorded", String.valueOf(confirmation.leaf()))));
+        confirmed.ifPresent(one -> inset.add(reasonBlock(one)));
+        inset.add(new Paragraph(t("finding.confirmed", formatPerson(confirmation.by()), formatTime(confirmation.by()))));
+        add(inset);
     }
 
-    private void open() {
+    private void showOpen() {
         boolean authorised =
-                SignedIn.actor().is(Actor.Role.AUDITOR) || SignedIn.actor().is(Actor.Role.ADMINISTRATOR);
-        remark.proposals().forEach(proposal -> {
-            Div told = new Div(ground(proposal));
-            told.addClassName("inset");
+                CurrentUser.actor().hasRole(Actor.Role.AUDITOR) || CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR);
+        finding.proposals().forEach(proposal -> {
+            Div inset = new Div(reasonBlock(proposal));
+            inset.addClassName("inset");
             if (authorised) {
-                boolean own = proposal.by().id().equals(SignedIn.actor().personId());
-                told.add(own ? new Paragraph(t("finding.own")) : confirm(proposal));
+                boolean own = proposal.by().id().equals(CurrentUser.actor().personId());
+                inset.add(own ? new Paragraph(t("finding.own")) : confirmButton(proposal));
             }
-            add(told);
+            add(inset);
         });
-        add(above);
+        add(feedback);
         if (authorised) {
-            add(form());
+            add(proposalForm());
         } else {
             add(new Paragraph(t("finding.open")));
         }
     }
 
-    private Div ground(Seals.Proposal proposal) {
-        Paragraph text = new Paragraph(Harmless.of(OperatorSteps.ground(proposal.ground(), this::t)));
+    private Div reasonBlock(CaseCertificationService.Proposal proposal) {
+        Paragraph text = new Paragraph(TextSanitizer.sanitize(InterventionFormatter.formatReason(proposal.reason(), this::t)));
         text.addClassName("ground");
-        return new Div(text, new Paragraph(t("finding.given", who(proposal.by()), at(proposal.by()))));
+        return new Div(text, new Paragraph(t("finding.given", formatPerson(proposal.by()), formatTime(proposal.by()))));
     }
 
-    private NativeButton confirm(Seals.Proposal proposal) {
+    private NativeButton confirmButton(CaseCertificationService.Proposal proposal) {
         return button(
                 "finding.confirm",
                 "primary",
-                () -> with.seals().confirm(SignedIn.actor(), with.number(), remark.place(), proposal.leaf()));
+                () -> context.certification().confirm(CurrentUser.actor(), context.number(), finding.ref(), proposal.leaf()));
     }
 
-    private Div form() {
-        Field field = Field.ground(
-                "ground-" + Integer.toHexString(remark.place().hashCode()),
+    private Div proposalForm() {
+        LabelledField field = LabelledField.reasonInput(
+                "ground-" + Integer.toHexString(finding.ref().hashCode()),
                 t("finding.ground"),
                 t("finding.ground.hint"),
-                with.typed().of(remark.place()),
-                text -> with.typed().keep(remark.place(), text));
+                context.unsentReasons().get(finding.ref()),
+                text -> context.unsentReasons().put(finding.ref(), text));
         NativeButton propose = button("finding.propose", "plain", () -> {
-            with.seals()
+            context.certification()
                     .propose(
-                            SignedIn.actor(),
-                            with.number(),
-                            remark.place(),
-                            with.typed().of(remark.place()));
-            with.typed().keep(remark.place(), "");
+                            CurrentUser.actor(),
+                            context.number(),
+                            finding.ref(),
+                            context.unsentReasons().get(finding.ref()));
+            context.unsentReasons().put(finding.ref(), "");
             field.clear();
         });
         return new Div(field, propose);
     }
 
-    private NativeButton button(String key, String style, Runnable act) {
+    private NativeButton button(String key, String style, Runnable action) {
         NativeButton button = new NativeButton(t(key));
         button.addClassNames("action", style);
         button.addClickListener(click -> {
-            above.removeAll();
+            feedback.removeAll();
             try {
-                act.run();
-                above.add(new Notice(Notice.Kind.DONE, t("finding.done"), t("finding.done.text")));
-            } catch (EngineException.InvalidInput unacceptable) {
-                above.add(new Notice(Notice.Kind.PROBLEM, t("finding.unacceptable"), problems(unacceptable)));
-            } catch (EngineException refusal) {
-                above.add(with.refusals().notice(refusal, getLocale()));
+                action.run();
+                feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("finding.done"), t("finding.done.text")));
+            } catch (EngineException.InvalidInput invalid) {
+                feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("finding.unacceptable"), problems(invalid)));
+            } catch (EngineException error) {
+                feedback.add(context.errors().banner(error, getLocale()));
             }
         });
         return button;
     }
 
-    private String problems(EngineException.InvalidInput unacceptable) {
-        return unacceptable.problems().stream()
-                .map(one -> with.refusals().text(one.code(), one.details(), Map.of(), getLocale()))
+    private String problems(EngineException.InvalidInput invalid) {
+        return invalid.problems().stream()
+                .map(one -> context.errors().text(one.code(), one.details(), Map.of(), getLocale()))
                 .collect(Collectors.joining(" "));
     }
 
-    private String who(Seals.Person person) {
-        String name = with.people().name(person.id(), getLocale()).orElseGet(() -> t("person.unnamed"));
+    private String formatPerson(CaseCertificationService.Person person) {
+        String name = context.people().name(person.id(), getLocale()).orElseGet(() -> t("person.unnamed"));
         return t("person.of", name, t("role." + person.role()));
     }
 
-    private String at(Seals.Person person) {
-        return with.time().minute(person.at(), getLocale());
+    private String formatTime(CaseCertificationService.Person person) {
+        return context.time().dateTime(person.at(), getLocale());
     }
 
     private String t(String key, Object... parameters) {

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.Sight.hint;
+import static org.chancery.console.city.CityViewModel.hint;
 
 import com.vaadin.flow.component.Text;
 import com.vaadin.flow.component.html.Div;
@@ -10,167 +10,167 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.chancery.console.access.Account;
-import org.chancery.console.city.CityAddress.Part;
-import org.chancery.console.shell.Facts;
-import org.chancery.console.shell.Field;
+import org.chancery.console.security.UserAccount;
+import org.chancery.console.city.CityViewLocation.Param;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.LabelledField;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Alerts;
-import org.chancery.engine.Alerts.Alert;
+import org.chancery.engine.AlertService;
+import org.chancery.engine.AlertService.Alert;
 import org.chancery.engine.EngineException;
 
 /** Shows an alert: the measurement, the available actions, its history and its captured evidence. */
-class AlertPanel extends Panel {
+class AlertPanel extends CityDetailPanel {
 
     private static final long serialVersionUID = 1;
-    private static final List<String> SILENCES = List.of("PT15M", "PT1H", "PT8H", "PT24H", "PT72H");
-    private static final int MOST_MEMBERS = 12;
+    private static final List<String> SILENCE_DURATIONS = List.of("PT15M", "PT1H", "PT8H", "PT24H", "PT72H");
+    private static final int MAX_MEMBERS = 12;
 
-    private final Patched facts = new Patched("city-part");
-    private final Acts acts;
-    private final FrozenEvidence evidence = new FrozenEvidence();
-    private final Patched steps = new Patched("city-part");
+    private final DiffingContainer details = new DiffingContainer("city-part");
+    private final CityActionBar actionBar;
+    private final AlertEvidencePanel evidence = new AlertEvidencePanel();
+    private final DiffingContainer steps = new DiffingContainer("city-part");
 
-    AlertPanel(Room room) {
-        super(room);
-        acts = new Acts(room);
-        add(facts, acts, evidence, steps);
+    AlertPanel(CityContext context) {
+        super(context);
+        actionBar = new CityActionBar(context);
+        add(details, actionBar, evidence, steps);
     }
 
     @Override
-    Optional<String> show(Sight sight) {
-        String id = sight.address().get(Part.ALERT);
-        Optional<Alert> found = sight.scene().alert(id).or(() -> sight.scene().isLive() ? over(id) : Optional.empty());
+    Optional<String> show(CityViewModel view) {
+        String id = view.location().get(Param.ALERT);
+        Optional<Alert> found = view.situation().alert(id).or(() -> view.situation().isLive() ? findCleared(id) : Optional.empty());
         evidence.setVisible(found.isPresent());
         if (found.isEmpty()) {
-            head(sight, sight.words().type(Listing.ALERT));
-            facts.show(hint(sight.t(sight.scene().isLive() ? "city.alert.none" : "city.alert.not-then")));
-            acts.offer(List.of());
+            showHeader(view, view.formatter().type(CityTable.ALERT));
+            details.show(hint(view.t(view.situation().isLive() ? "city.alert.none" : "city.alert.not-then")));
+            actionBar.setActions(List.of());
             steps.show();
             return Optional.empty();
         }
         Alert alert = found.get();
-        head(sight, sight.words().rule(alert), district(sight, alert.subject()), alert.subject());
-        evidence.show(sight, room.mirror(), alert);
-        facts.show(
-                Sight.box("city-tags", sight.priority(alert), Sight.span("tag", sight.state(alert)), sight.call(alert)),
-                sight.scene()
-                        .call(alert)
-                        .filter(why -> !why.reason().isEmpty())
-                        .map(why -> Sight.box("inset", new Text(why.reason())))
+        showHeader(view, view.formatter().rule(alert), district(view, alert.subject()), alert.subject());
+        evidence.show(view, context.readModel(), alert);
+        details.show(
+                CityViewModel.box("city-tags", view.priorityBadge(alert), CityViewModel.span("tag", view.stateLabel(alert)), view.attentionBadge(alert)),
+                view.situation()
+                        .attentionRequest(alert)
+                        .filter(cause -> !cause.reason().isEmpty())
+                        .map(cause -> CityViewModel.box("inset", new Text(cause.reason())))
                         .orElseGet(Div::new),
-                facts(sight, alert));
-        acts.offer(room.offersActs(sight) && alert.state() != Alerts.State.CLEARED ? acts(sight, alert) : List.of());
+                details(view, alert));
+        actionBar.setActions(context.canAct(view) && alert.state() != AlertService.State.CLEARED ? actions(view, alert) : List.of());
         steps.show(
-                part(
-                        sight.t("city.alert.members"),
+                section(
+                        view.t("city.alert.members"),
                         alert.members().stream()
-                                .limit(MOST_MEMBERS)
-                                .map(sight::toEntity)
+                                .limit(MAX_MEMBERS)
+                                .map(view::entityLink)
                                 .toList()),
-                part(
-                        sight.t("city.alert.steps"),
-                        alerts().steps(room.actor(), id).stream()
-                                .filter(step -> sight.scene().knows(step.at()))
-                                .map(step -> step(sight, step))
+                section(
+                        view.t("city.alert.steps"),
+                        alerts().history(context.actor(), id).stream()
+                                .filter(step -> view.situation().hasOccurred(step.at()))
+                                .map(step -> step(view, step))
                                 .toList()));
         return Optional.of(alert.subject());
     }
 
-    private Alerts alerts() {
-        return room.engine().controlRoom().alerts();
+    private AlertService alerts() {
+        return context.engine().city().alerts();
     }
 
-    private Optional<Alert> over(String id) {
+    private Optional<Alert> findCleared(String id) {
         try {
-            return Optional.of(alerts().alert(room.actor(), id));
+            return Optional.of(alerts().get(context.actor(), id));
         } catch (EngineException.NotFound none) {
             return Optional.empty();
         }
     }
 
-    private Facts facts(Sight sight, Alert alert) {
-        Words words = sight.words();
-        String attribute = evidence.measured().orElse("");
-        Facts all = new Facts()
-                .fact(sight.t("city.alert.raised"), sight.clock(alert.raised()))
-                .fact(
-                        attribute.isEmpty() ? sight.t("city.alert.measured") : words.attribute(attribute),
-                        sight.t(
+    private KeyValueList details(CityViewModel view, Alert alert) {
+        CityFormatter formatter = view.formatter();
+        String attribute = evidence.measuredAttribute().orElse("");
+        KeyValueList all = new KeyValueList()
+                .addItem(view.t("city.alert.raised"), view.formatTime(alert.raised()))
+                .addItem(
+                        attribute.isEmpty() ? view.t("city.alert.measured") : formatter.attribute(attribute),
+                        view.t(
                                 "city.alert.against",
-                                words.value(attribute, alert.value()),
-                                words.value(attribute, alert.threshold())));
-        alert.assignee().ifPresent(person -> all.fact(sight.t("city.alert.assignee"), words.person(person)));
-        alert.silencedUntil().ifPresent(until -> all.fact(sight.t("city.alert.until"), sight.clock(until)));
-        alert.caseNumber().ifPresent(number -> all.fact(words.type(Listing.CASE), sight.toCase(number)));
+                                formatter.value(attribute, alert.value()),
+                                formatter.value(attribute, alert.threshold())));
+        alert.assignee().ifPresent(person -> all.addItem(view.t("city.alert.assignee"), formatter.person(person)));
+        alert.silencedUntil().ifPresent(until -> all.addItem(view.t("city.alert.until"), view.formatTime(until)));
+        alert.caseNumber().ifPresent(number -> all.addItem(formatter.type(CityTable.CASE), view.caseLink(number)));
         return all;
     }
 
-    private static Div step(Sight sight, Alerts.Step step) {
-        Div line = Sight.box(
+    private static Div step(CityViewModel view, AlertService.HistoryEntry step) {
+        Div line = CityViewModel.box(
                 "city-step",
-                new Div(sight.words().code("act.", step.what())),
-                Sight.span(
-                        "hint", sight.clock(step.at()) + " · " + sight.words().person(step.by())));
+                new Div(view.formatter().label("act.", step.transition())),
+                CityViewModel.span(
+                        "hint", view.formatTime(step.at()) + " · " + view.formatter().person(step.by())));
         if (!step.reason().isEmpty()) {
-            line.add(Sight.box("inset", new Text(step.reason())));
+            line.add(CityViewModel.box("inset", new Text(step.reason())));
         }
         return line;
     }
 
-    private List<Acts.Act> acts(Sight sight, Alert alert) {
-        Actor actor = room.actor();
+    private List<CityActionBar.Action> actions(CityViewModel view, Alert alert) {
+        Actor actor = context.actor();
         String id = alert.id();
-        List<Acts.Act> all = new ArrayList<>();
-        if (alert.state() == Alerts.State.RAISED || sight.scene().call(alert).isPresent()) {
-            all.add(new Acts.Act("acknowledge", () -> {
-                Field remark = Acts.remark(room.words());
-                return new Acts.Form(List.of(remark), () -> alerts().acknowledge(actor, id, remark.value()));
+        List<CityActionBar.Action> all = new ArrayList<>();
+        if (alert.state() == AlertService.State.RAISED || view.situation().attentionRequest(alert).isPresent()) {
+            all.add(new CityActionBar.Action("acknowledge", () -> {
+                LabelledField optionalReason = CityActionBar.optionalReasonField(context.formatter());
+                return new CityActionBar.Form(List.of(optionalReason), () -> alerts().acknowledge(actor, id, optionalReason.value()));
             }));
         }
-        all.add(new Acts.Act("assign", () -> assigning(id)));
-        all.add(reasoned("escalate", reason -> alerts().escalate(actor, id, reason)));
-        all.add(new Acts.Act("silence", () -> silencing(id)));
+        all.add(new CityActionBar.Action("assign", () -> assignForm(id)));
+        all.add(actionWithReason("escalate", reason -> alerts().escalate(actor, id, reason)));
+        all.add(new CityActionBar.Action("silence", () -> silenceForm(id)));
         if (alert.caseNumber().isEmpty() || alert.nextCase().isPresent()) {
-            all.add(reasoned("open", reason -> alerts().openCase(actor, id, reason)));
+            all.add(actionWithReason("open", reason -> alerts().openCase(actor, id, reason)));
         }
         return all;
     }
 
-    private Acts.Act reasoned(String key, Consumer<String> deed) {
-        return new Acts.Act(key, () -> {
-            Field reason = Acts.reason(room.words(), "");
-            return new Acts.Form(List.of(reason), () -> deed.accept(reason.value()));
+    private CityActionBar.Action actionWithReason(String key, Consumer<String> onSubmit) {
+        return new CityActionBar.Action(key, () -> {
+            LabelledField reason = CityActionBar.reasonField(context.formatter(), "");
+            return new CityActionBar.Form(List.of(reason), () -> onSubmit.accept(reason.value()));
         });
     }
 
-    private Acts.Form assigning(String id) {
-        Words words = room.words();
-        List<String> operators = room.accounts().all().stream()
+    private CityActionBar.Form assignForm(String id) {
+        CityFormatter formatter = context.formatter();
+        List<String> operators = context.accounts().all().stream()
                 .filter(account -> account.roles().contains(Actor.Role.CITY_OPERATOR))
-                .map(Account::personId)
-                .filter(person -> words.people().name(person, words.locale()).isPresent())
-                .sorted(Comparator.comparing(words::person))
+                .map(UserAccount::personId)
+                .filter(person -> formatter.people().name(person, formatter.locale()).isPresent())
+                .sorted(Comparator.comparing(formatter::person))
                 .toList();
-        Field person = Field.choice(
-                "city-person", words.t("city.act.person"), words.t("city.act.unchosen"), operators, words::person);
-        Field remark = Acts.remark(words);
-        return new Acts.Form(
-                List.of(person, remark), () -> alerts().assign(room.actor(), id, person.value(), remark.value()));
+        LabelledField person = LabelledField.select(
+                "city-person", formatter.t("city.act.person"), formatter.t("city.act.unchosen"), operators, formatter::person);
+        LabelledField optionalReason = CityActionBar.optionalReasonField(formatter);
+        return new CityActionBar.Form(
+                List.of(person, optionalReason), () -> alerts().assign(context.actor(), id, person.value(), optionalReason.value()));
     }
 
-    private Acts.Form silencing(String id) {
-        Words words = room.words();
-        Field span = Field.choice(
+    private CityActionBar.Form silenceForm(String id) {
+        CityFormatter formatter = context.formatter();
+        LabelledField span = LabelledField.select(
                 "city-span",
-                words.t("city.act.span"),
-                words.t("city.act.unchosen"),
-                SILENCES,
-                length -> words.code("city.act.span.", length));
-        Field reason = Acts.reason(words, "");
-        return new Acts.Form(List.of(span, reason), () -> {
-            Duration length = SILENCES.contains(span.value()) ? Duration.parse(span.value()) : Duration.ZERO;
-            alerts().silence(room.actor(), id, room.now().get().plus(length), reason.value());
+                formatter.t("city.act.span"),
+                formatter.t("city.act.unchosen"),
+                SILENCE_DURATIONS,
+                length -> formatter.label("city.act.span.", length));
+        LabelledField reason = CityActionBar.reasonField(formatter, "");
+        return new CityActionBar.Form(List.of(span, reason), () -> {
+            Duration length = SILENCE_DURATIONS.contains(span.value()) ? Duration.parse(span.value()) : Duration.ZERO;
+            alerts().silence(context.actor(), id, context.now().get().plus(length), reason.value());
         });
     }
 }

@@ -12,131 +12,131 @@ import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.chancery.console.access.Accounts;
-import org.chancery.console.access.People;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.ModelTexts;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.Texts;
+import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
 
 /** The city operations view, live or at a past time, as a map, a table or a wall display. */
 @Route("city")
 @RolesAllowed({"CITY_OPERATOR", "ANALYST", "AUDITOR", "ADMINISTRATOR"})
-public class CityView extends Screen implements AfterNavigationObserver {
+public class CityView extends AbstractConsoleView implements AfterNavigationObserver {
 
     private static final long serialVersionUID = 1;
 
     /** Readings arrive constantly, so they are polled. Alerts and cases appear immediately. */
-    private static final Duration PACE = Duration.ofSeconds(2);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
 
-    private final transient Surveys surveys;
-    private final transient LiveChanges live;
-    private final transient Optional<Board> board;
-    private transient CityAddress address = CityAddress.PLAIN;
-    private transient Optional<Scene> scene = Optional.empty();
-    private boolean reading;
-    private boolean behind;
+    private final transient CityMapSnapshotCache snapshots;
+    private final transient UiChangeBroadcaster live;
+    private final transient Optional<CityDashboard> dashboard;
+    private transient CityViewLocation location = CityViewLocation.DEFAULT;
+    private transient Optional<CitySituation> situation = Optional.empty();
+    private boolean loading;
+    private boolean reloadPending;
 
     CityView(
-            Surveys surveys,
+            CityMapSnapshotCache snapshots,
             Engine engine,
-            Texts texts,
-            ModelTexts models,
-            OfficeTime time,
-            People people,
-            Accounts accounts,
-            Refusals refusals,
-            LiveChanges live) {
+            MessageBundles texts,
+            ModelTextCache models,
+            DateTimeFormats time,
+            DisplayNameResolver people,
+            AccountStore accounts,
+            ErrorMessages errors,
+            UiChangeBroadcaster live) {
         super("city.title");
-        this.surveys = surveys;
+        this.snapshots = snapshots;
         this.live = live;
-        Words words = new Words(texts, time, people, models, getLocale());
-        board = surveys.twin()
-                .map(twin -> new Board(
-                        new Room(
-                                SignedIn.actor(),
+        CityFormatter formatter = new CityFormatter(texts, time, people, models, getLocale());
+        dashboard = snapshots.twin()
+                .map(twin -> new CityDashboard(
+                        new CityContext(
+                                CurrentUser.actor(),
                                 engine,
                                 twin,
-                                words,
-                                refusals,
+                                formatter,
+                                errors,
                                 accounts,
                                 live,
-                                surveys::now,
-                                this::read),
-                        () -> address));
-        if (board.isEmpty()) {
+                                snapshots::now,
+                                this::reload),
+                        () -> location));
+        if (dashboard.isEmpty()) {
             add(
                     new H1(t("city.title")),
-                    Sight.box(
+                    CityViewModel.box(
                             "empty",
                             new Paragraph(t("city.none")),
                             new Paragraph(new Text(t("city.none.how") + " "), new Code("./chancery run --city"))));
             return;
         }
         addClassName("city");
-        add(board.get());
-        live.refresh(this, () -> {
-            if (past().isEmpty()) {
-                read();
+        add(dashboard.get());
+        live.subscribe(this, () -> {
+            if (selectedTime().isEmpty()) {
+                reload();
             }
         });
-        live.every(PACE, this, this::read);
+        live.poll(REFRESH_INTERVAL, this, this::reload);
     }
 
     @Override
     public void afterNavigation(AfterNavigationEvent event) {
-        if (board.isPresent()) {
-            address = CityAddress.of(event.getLocation().getQueryParameters());
-            board.get().lay(address);
-            scene.filter(known -> known.past().equals(past())).ifPresentOrElse(this::show, this::read);
+        if (dashboard.isPresent()) {
+            location = CityViewLocation.of(event.getLocation().getQueryParameters());
+            dashboard.get().applyLayout(location);
+            situation.filter(known -> known.asOf().equals(selectedTime())).ifPresentOrElse(this::show, this::reload);
         }
     }
 
-    private Optional<Instant> past() {
-        return address.at().filter(surveys.now()::isAfter);
+    private Optional<Instant> selectedTime() {
+        return location.at().filter(snapshots.now()::isAfter);
     }
 
     /** Loads in the background, one load at a time. A request during a load triggers another afterwards. */
-    private void read() {
-        behind = reading;
-        if (reading) {
+    private void reload() {
+        reloadPending = loading;
+        if (loading) {
             return;
         }
-        reading = true;
-        Room room = board.orElseThrow().room();
-        Optional<Instant> past = past();
-        Optional<Scene> known =
-                scene.filter(last -> !last.isLive() && last.past().equals(past));
-        live.beside(
+        loading = true;
+        CityContext context = dashboard.orElseThrow().context();
+        Optional<Instant> asOf = selectedTime();
+        Optional<CitySituation> known =
+                situation.filter(last -> !last.isLive() && last.asOf().equals(asOf));
+        live.runAsync(
                 UI.getCurrent(),
-                () -> known.orElseGet(() -> Scene.read(surveys, room.engine(), room.actor(), past)),
-                read -> ended(() -> {
-                    scene = Optional.of(read);
-                    scene.filter(fits -> fits.past().equals(past())).ifPresent(this::show);
+                () -> known.orElseGet(() -> CitySituation.load(snapshots, context.engine(), context.actor(), asOf)),
+                loaded -> onLoaded(() -> {
+                    situation = Optional.of(loaded);
+                    situation.filter(candidate -> candidate.asOf().equals(selectedTime())).ifPresent(this::show);
                 }),
-                trouble -> ended(() -> board.orElseThrow().fail(trouble)));
+                error -> onLoaded(() -> dashboard.orElseThrow().showError(error)));
     }
 
-    private void ended(Runnable showing) {
-        reading = false;
+    private void onLoaded(Runnable render) {
+        loading = false;
         if (isAttached()) {
-            showing.run();
-            if (behind) {
-                read();
+            render.run();
+            if (reloadPending) {
+                reload();
             }
         }
     }
 
-    private void show(Scene shown) {
+    private void show(CitySituation shown) {
         try {
-            board.orElseThrow().show(shown, address);
-        } catch (EngineException trouble) {
-            board.orElseThrow().fail(trouble);
+            dashboard.orElseThrow().show(shown, location);
+        } catch (EngineException error) {
+            dashboard.orElseThrow().showError(error);
         }
     }
 }

@@ -1,6 +1,6 @@
 package org.chancery.console.city;
 
-import static org.chancery.console.city.Sight.hint;
+import static org.chancery.console.city.CityViewModel.hint;
 
 import com.vaadin.flow.component.Component;
 import com.vaadin.flow.component.html.Anchor;
@@ -10,52 +10,52 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.QueryParameters;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.city.CityAddress.Part;
-import org.chancery.console.shell.Facts;
-import org.chancery.twin.Mirror;
-import org.chancery.twin.Reading;
+import org.chancery.console.city.CityViewLocation.Param;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.SensorReading;
 
 /** Shows one reading and offers a proof that a third party can verify independently. */
-class ReadingPanel extends Panel {
+class ReadingPanel extends CityDetailPanel {
 
     private static final long serialVersionUID = 1;
 
-    private final Patched content = new Patched("city-part");
-    private transient Optional<Mirror.Proof> proof = Optional.empty();
+    private final DiffingContainer content = new DiffingContainer("city-part");
+    private transient Optional<TwinReadModel.Proof> proof = Optional.empty();
 
-    ReadingPanel(Room room) {
-        super(room);
+    ReadingPanel(CityContext context) {
+        super(context);
         add(content);
     }
 
     @Override
-    Optional<String> show(Sight sight) {
-        CityAddress address = sight.address();
-        String device = address.get(Part.ENTITY);
-        String attribute = address.get(Part.ATTRIBUTE);
-        Optional<Reading> found = CityAddress.moment(address.get(Part.READING))
-                .filter(sight.scene()::knows)
-                .flatMap(at -> room.mirror().readings(device, attribute, at, at.plusMillis(1), 1).stream()
+    Optional<String> show(CityViewModel view) {
+        CityViewLocation location = view.location();
+        String device = location.get(Param.ENTITY);
+        String attribute = location.get(Param.ATTRIBUTE);
+        Optional<SensorReading> found = CityViewLocation.parseInstant(location.get(Param.READING))
+                .filter(view.situation()::hasOccurred)
+                .flatMap(at -> context.readModel().readings(device, attribute, at, at.plusMillis(1), 1).stream()
                         .findFirst());
-        head(sight, sight.t("city.reading", sight.words().attribute(attribute)), district(sight, device), device);
-        found.ifPresentOrElse(reading -> show(sight, reading), () -> content.show(hint(sight.t("city.reading.none"))));
+        showHeader(view, view.t("city.reading", view.formatter().attribute(attribute)), district(view, device), device);
+        found.ifPresentOrElse(reading -> show(view, reading), () -> content.show(hint(view.t("city.reading.none"))));
         return Optional.of(device);
     }
 
-    private void show(Sight sight, Reading reading) {
-        proof = proof.or(() -> room.mirror().proof(reading.device(), reading.attribute(), reading.at()));
+    private void show(CityViewModel view, SensorReading reading) {
+        proof = proof.or(() -> context.readModel().proof(reading.device(), reading.attribute(), reading.at()));
         content.show(
-                new Facts()
-                        .fact(sight.t("city.column.value"), sight.words().value(reading.attribute(), reading.value()))
-                        .fact(sight.t("city.reading.at"), sight.words().second(reading.at()))
-                        .fact(sight.t("city.reading.quality"), DeviceState.quality(sight, reading))
-                        .fact(sight.t("city.reading.sequence"), String.valueOf(reading.sequence())),
-                new H3(sight.t("city.proof")),
-                proof.<Component>map(file -> proved(sight, reading, file))
-                        .orElseGet(() -> hint(sight.t("city.proof.soon"))));
+                new KeyValueList()
+                        .addItem(view.t("city.column.value"), view.formatter().value(reading.attribute(), reading.value()))
+                        .addItem(view.t("city.reading.at"), view.formatter().dateTime(reading.at()))
+                        .addItem(view.t("city.reading.quality"), DeviceStateRenderer.qualityLabel(view, reading))
+                        .addItem(view.t("city.reading.sequence"), String.valueOf(reading.sequence())),
+                new H3(view.t("city.proof")),
+                proof.<Component>map(file -> proofSection(view, reading, file))
+                        .orElseGet(() -> hint(view.t("city.proof.soon"))));
     }
 
-    private static Div proved(Sight sight, Reading reading, Mirror.Proof proof) {
+    private static Div proofSection(CityViewModel view, SensorReading reading, TwinReadModel.Proof proof) {
         String query = QueryParameters.simple(Map.of(
                         "device",
                         reading.device(),
@@ -64,7 +64,7 @@ class ReadingPanel extends Panel {
                         "at",
                         reading.at().toString()))
                 .getQueryString();
-        Anchor file = new Anchor("city-feed/proof?" + query, sight.t("city.proof.download"));
+        Anchor file = new Anchor("city-feed/proof?" + query, view.t("city.proof.download"));
         file.setId("city-proof");
         file.setClassName("action primary");
         file.getElement()
@@ -73,11 +73,11 @@ class ReadingPanel extends Panel {
                 .setAttribute("data-icon", "download");
         return new Div(
                 new Paragraph(
-                        sight.t("city.proof.about", String.valueOf(proof.entry()), String.valueOf(proof.anchor()))),
+                        view.t("city.proof.about", String.valueOf(proof.entry()), String.valueOf(proof.anchor()))),
                 new Paragraph(file),
-                Sight.box(
+                CityViewModel.box(
                         "city-places",
-                        new Anchor("verify", sight.t("city.proof.verify")),
-                        new Anchor("ledger?before=" + (proof.anchor() + 1), sight.t("city.proof.anchor"))));
+                        new Anchor("verify", view.t("city.proof.verify")),
+                        new Anchor("ledger?before=" + (proof.anchor() + 1), view.t("city.proof.anchor"))));
     }
 }

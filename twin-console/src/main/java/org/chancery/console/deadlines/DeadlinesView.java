@@ -18,21 +18,21 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.console.access.SignedIn;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
-import org.chancery.console.clock.ClockPanels;
-import org.chancery.console.clock.ClockTag;
-import org.chancery.console.clock.ClockWords;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardsLeftOut;
-import org.chancery.engine.Deadlines;
-import org.chancery.engine.Deadlines.Page;
-import org.chancery.engine.Deadlines.Standing;
-import org.chancery.engine.Deadlines.Watch;
-import org.chancery.engine.Deadlines.Watched;
-import org.chancery.engine.Shards;
+import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.console.sla.SlaStatusTag;
+import org.chancery.console.sla.SlaFormatter;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.SlaService.Page;
+import org.chancery.engine.SlaService.SlaStatus;
+import org.chancery.engine.SlaService.Watchlist;
+import org.chancery.engine.SlaService.WatchlistEntry;
+import org.chancery.engine.ShardRegistry;
 
 /**
  * Lists the at-risk, overdue and closed-late cases in a supervisor's departments. The list and page are in the URL;
@@ -40,37 +40,37 @@ import org.chancery.engine.Shards;
  */
 @Route("deadlines")
 @RolesAllowed("SUPERVISOR")
-public class DeadlinesView extends Screen implements BeforeEnterObserver {
+public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
-    private static final int PAGE = 25;
+    private static final int PAGE_SIZE = 25;
 
-    private final transient ClockPanels clocks;
+    private final transient SlaPanelFactory slaPanels;
     private final transient Clock clock;
     private final Nav tabs = new Nav();
     private final Div list = new Div();
-    private Watch watch = Watch.AT_RISK;
+    private Watchlist category = Watchlist.AT_RISK;
     private int page;
 
-    public DeadlinesView(ClockPanels clocks, Shards shards, LiveChanges live, Clock clock) {
+    public DeadlinesView(SlaPanelFactory slaPanels, ShardRegistry shards, UiChangeBroadcaster live, Clock clock) {
         super("deadlines.title");
-        this.clocks = clocks;
+        this.slaPanels = slaPanels;
         this.clock = clock;
         addClassNames("wide", "deadlines");
         tabs.addClassName("watch-tabs");
         tabs.setAriaLabel(t("deadlines.lists"));
-        add(new H1(t("deadlines.title")), tabs, new ShardsLeftOut(shards, live), list);
+        add(new H1(t("deadlines.title")), tabs, new UnavailableShardsBanner(shards, live), list);
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        QueryParameters address = event.getLocation().getQueryParameters();
-        String wanted = address.getSingleParameter("list").orElse("");
-        watch = Arrays.stream(Watch.values())
-                .filter(one -> name(one).equals(wanted))
+        QueryParameters parameters = event.getLocation().getQueryParameters();
+        String requested = parameters.getSingleParameter("list").orElse("");
+        category = Arrays.stream(Watchlist.values())
+                .filter(one -> parameterValue(one).equals(requested))
                 .findFirst()
-                .orElse(Watch.AT_RISK);
-        page = address.getSingleParameter("page")
+                .orElse(Watchlist.AT_RISK);
+        page = parameters.getSingleParameter("page")
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt)
                 .orElse(0);
@@ -78,95 +78,95 @@ public class DeadlinesView extends Screen implements BeforeEnterObserver {
     }
 
     private void show() {
-        Map<Watch, Page> lists = new EnumMap<>(Watch.class);
+        Map<Watchlist, Page> lists = new EnumMap<>(Watchlist.class);
         tabs.removeAll();
-        for (Watch one : Watch.values()) {
-            int rows = one == watch ? PAGE : 0;
-            lists.put(one, clocks.deadlines().list(SignedIn.actor(), one, page * rows, rows));
+        for (Watchlist one : Watchlist.values()) {
+            int rows = one == category ? PAGE_SIZE : 0;
+            lists.put(one, slaPanels.slaService().list(CurrentUser.actor(), one, page * rows, rows));
             tabs.add(tab(one, lists.get(one).total()));
         }
-        Page shown = lists.get(watch);
-        Paragraph about = new Paragraph(t("deadlines.about." + watch) + " "
-                + t("deadlines.as-of", clocks.time().minute(clock.instant(), getLocale())));
+        Page shown = lists.get(category);
+        Paragraph about = new Paragraph(t("deadlines.about." + category) + " "
+                + t("deadlines.as-of", slaPanels.time().dateTime(clock.instant(), getLocale())));
         about.addClassName("muted");
         list.removeAll();
-        list.add(about, shown.cases().isEmpty() ? empty(shown) : rows(shown), pager(shown));
+        list.add(about, shown.cases().isEmpty() ? emptyState(shown) : table(shown), pager(shown));
     }
 
-    private RouterLink tab(Watch one, int total) {
-        String count = total + (total == Deadlines.MOST ? "+" : "");
-        RouterLink tab = to(t("deadlines.tab", t("deadlines.list." + one), count), one, 0);
-        tab.getElement().setAttribute("data-icon", one == Watch.AT_RISK ? "warning" : "late");
-        if (one == watch) {
+    private RouterLink tab(Watchlist one, int total) {
+        String count = total + (total == SlaService.MAX_RESULTS ? "+" : "");
+        RouterLink tab = link(t("deadlines.tab", t("deadlines.list." + one), count), one, 0);
+        tab.getElement().setAttribute("data-icon", one == Watchlist.AT_RISK ? "warning" : "late");
+        if (one == category) {
             tab.getElement().setAttribute("aria-current", "page");
         }
         return tab;
     }
 
-    private Div empty(Page shown) {
-        Div empty = new Div(new Paragraph(t(shown.total() == 0 ? "deadlines.none." + watch : "deadlines.beyond")));
+    private Div emptyState(Page shown) {
+        Div empty = new Div(new Paragraph(t(shown.total() == 0 ? "deadlines.none." + category : "deadlines.beyond")));
         empty.addClassName("empty");
         return empty;
     }
 
-    private Rows rows(Page shown) {
-        ClockWords words = clocks.words(getLocale());
-        Rows rows = new Rows(
-                t("deadlines.list." + watch),
+    private DataTable table(Page shown) {
+        SlaFormatter formatter = slaPanels.formatter(getLocale());
+        DataTable rows = new DataTable(
+                t("deadlines.list." + category),
                 List.of(
                         t("case.number"),
                         t("case.subject"),
                         t("deadlines.standing"),
                         t("clock.promised"),
                         t("clock.statutory"),
-                        t(watch == Watch.CLOSED_LATE ? "deadlines.closed" : "deadlines.escalated")));
-        for (Watched one : shown.cases()) {
+                        t(category == Watchlist.CLOSED_LATE ? "deadlines.closed" : "deadlines.escalated")));
+        for (WatchlistEntry one : shown.cases()) {
             String number = one.summary().number();
             RouterLink link = new RouterLink(number, CaseView.class, number);
             link.addClassName("case-number");
-            Standing standing = one.standing();
-            rows.row(
+            SlaStatus status = one.status();
+            rows.addRow(
                     link,
                     text(one.summary().title().isEmpty() ? "–" : one.summary().title()),
-                    new ClockTag(standing, words),
-                    text(minute(standing.promised())),
-                    text(minute(standing.statutory())),
-                    text(watch == Watch.CLOSED_LATE ? minute(one.since()) : escalated(standing)));
+                    new SlaStatusTag(status, formatter),
+                    text(formatTime(status.promised())),
+                    text(formatTime(status.statutory())),
+                    text(category == Watchlist.CLOSED_LATE ? formatTime(one.since()) : lastEscalation(status)));
         }
         return rows;
     }
 
-    private String escalated(Standing standing) {
-        return standing.escalated().values().stream()
+    private String lastEscalation(SlaStatus status) {
+        return status.escalated().values().stream()
                 .max(Comparator.naturalOrder())
-                .map(this::minute)
+                .map(this::formatTime)
                 .orElse("–");
     }
 
-    private String minute(Instant at) {
-        return clocks.time().minute(at, getLocale());
+    private String formatTime(Instant at) {
+        return slaPanels.time().dateTime(at, getLocale());
     }
 
     private Div pager(Page shown) {
         Div pager = new Div();
         pager.addClassName("pager");
         if (page > 0) {
-            pager.add(to(t("deadlines.previous"), watch, Math.min(page - 1, Math.max(0, shown.total() - 1) / PAGE)));
+            pager.add(link(t("deadlines.previous"), category, Math.min(page - 1, Math.max(0, shown.total() - 1) / PAGE_SIZE)));
         }
-        if ((page + 1) * PAGE < shown.total()) {
-            pager.add(to(t("deadlines.next"), watch, page + 1));
+        if ((page + 1) * PAGE_SIZE < shown.total()) {
+            pager.add(link(t("deadlines.next"), category, page + 1));
         }
         return pager;
     }
 
-    private static RouterLink to(String text, Watch watch, int page) {
+    private static RouterLink link(String text, Watchlist category, int page) {
         RouterLink link = new RouterLink(text, DeadlinesView.class);
         link.setQueryParameters(QueryParameters.simple(
-                page == 0 ? Map.of("list", name(watch)) : Map.of("list", name(watch), "page", String.valueOf(page))));
+                page == 0 ? Map.of("list", parameterValue(category)) : Map.of("list", parameterValue(category), "page", String.valueOf(page))));
         return link;
     }
 
-    private static String name(Watch watch) {
-        return watch.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    private static String parameterValue(Watchlist category) {
+        return category.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

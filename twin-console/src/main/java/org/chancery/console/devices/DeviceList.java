@@ -7,83 +7,83 @@ import com.vaadin.flow.component.html.NativeButton;
 import com.vaadin.flow.component.html.Section;
 import com.vaadin.flow.component.html.Span;
 import java.util.List;
-import org.chancery.console.shell.Addresses;
-import org.chancery.console.shell.Field;
-import org.chancery.console.shell.Rows;
-import org.chancery.engine.Devices.Device;
+import org.chancery.console.shell.ConsoleNavigator;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.DataTable;
+import org.chancery.engine.DeviceService.Device;
 
 /** A searchable, paged list of enrolled and revoked devices. */
 class DeviceList extends Section {
 
     private static final long serialVersionUID = 1;
-    private static final int PAGE = 20;
+    private static final int PAGE_SIZE = 20;
 
-    private final transient Depot depot;
-    private final Field sought;
-    private final Div found = new Div();
+    private final transient DeviceViewContext context;
+    private final LabelledField searchField;
+    private final Div results = new Div();
     private final Span count = new Span();
-    private transient DevicesAddress address = DevicesAddress.ALL;
+    private transient DevicesViewLocation location = DevicesViewLocation.ALL;
 
-    DeviceList(Depot depot) {
-        this.depot = depot;
+    DeviceList(DeviceViewContext context) {
+        this.context = context;
         setId("register");
-        sought = Field.line("device-search", depot.t("devices.search.label"), "");
-        sought.control().setAttribute("type", "search").setAttribute("maxlength", "200");
-        Runnable search = () -> Addresses.go(new DevicesAddress(sought.value(), 0, "").href());
-        sought.control().addEventListener("keydown", key -> search.run()).setFilter("event.key === 'Enter'");
-        NativeButton button = depot.button("devices.search", "plain", search);
+        searchField = LabelledField.textInput("device-search", context.t("devices.search.label"), "");
+        searchField.inputElement().setAttribute("type", "search").setAttribute("maxlength", "200");
+        Runnable search = () -> ConsoleNavigator.navigate(new DevicesViewLocation(searchField.value(), 0, "").href());
+        searchField.inputElement().addEventListener("keydown", key -> search.run()).setFilter("event.key === 'Enter'");
+        NativeButton button = context.button("devices.search", "plain", search);
         count.addClassName("muted");
         count.getElement().setAttribute("role", "status");
-        Div bar = new Div(sought, button, count);
+        Div bar = new Div(searchField, button, count);
         bar.addClassName("search-bar");
-        add(new H2(depot.t("devices.register")), bar, found);
+        add(new H2(context.t("devices.register")), bar, results);
     }
 
-    void show(DevicesAddress asked) {
-        address = asked;
-        sought.set(asked.sought());
+    void show(DevicesViewLocation requested) {
+        location = requested;
+        searchField.setValue(requested.search());
         refresh();
     }
 
     void refresh() {
-        long all = depot.devices().count(depot.actor(), address.sought());
-        int page = (int) Math.min(address.page(), Math.max(0, all - 1) / PAGE);
-        count.setText(depot.t("devices.count", all));
-        found.removeAll();
-        if (all == 0) {
-            found.add(depot.empty(address.sought().isEmpty() ? "devices.none" : "devices.none-found"));
+        long total = context.devices().count(context.actor(), location.search());
+        int page = (int) Math.min(location.page(), Math.max(0, total - 1) / PAGE_SIZE);
+        count.setText(context.t("devices.count", total));
+        results.removeAll();
+        if (total == 0) {
+            results.add(context.emptyState(location.search().isEmpty() ? "devices.none" : "devices.none-found"));
             return;
         }
-        found.add(rows(depot.devices().search(depot.actor(), address.sought(), page * PAGE, PAGE)));
+        results.add(table(context.devices().search(context.actor(), location.search(), page * PAGE_SIZE, PAGE_SIZE)));
         Div pager = new Div();
         pager.addClassName("pager");
         if (page > 0) {
-            pager.add(new Anchor(address.on(page - 1).href(), depot.t("devices.previous")));
+            pager.add(new Anchor(location.withPage(page - 1).href(), context.t("devices.previous")));
         }
-        if ((page + 1L) * PAGE < all) {
-            pager.add(new Anchor(address.on(page + 1).href(), depot.t("devices.next")));
+        if ((page + 1L) * PAGE_SIZE < total) {
+            pager.add(new Anchor(location.withPage(page + 1).href(), context.t("devices.next")));
         }
-        found.add(pager);
+        results.add(pager);
     }
 
-    private Rows rows(List<Device> devices) {
-        Rows rows = new Rows(
-                depot.t("devices.register"),
+    private DataTable table(List<Device> devices) {
+        DataTable rows = new DataTable(
+                context.t("devices.register"),
                 List.of(
-                        depot.t("devices.device"),
-                        depot.t("devices.name"),
-                        depot.t("devices.state"),
-                        depot.t("devices.gateway"),
-                        depot.t("devices.changed")));
+                        context.t("devices.device"),
+                        context.t("devices.name"),
+                        context.t("devices.state"),
+                        context.t("devices.gateway"),
+                        context.t("devices.changed")));
         for (Device device : devices) {
-            rows.row(
-                    depot.link(address.at(device.id())),
-                    new Span(depot.entity(device.id())
-                            .map(entity -> entity.name(depot.t("devices.language")))
+            rows.addRow(
+                    context.link(location.withDevice(device.id())),
+                    new Span(context.entity(device.id())
+                            .map(entity -> entity.name(context.t("devices.language")))
                             .orElse("–")),
-                    depot.standing(device),
+                    context.statusTag(device),
                     new Span(device.gateway().isEmpty() ? "–" : device.gateway()),
-                    new Span(depot.changed(device)));
+                    new Span(context.formatLastChange(device)));
         }
         return rows;
     }

@@ -10,33 +10,33 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.time.Duration;
 import java.util.Optional;
-import org.chancery.console.access.People;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Screen;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Devices.Device;
+import org.chancery.engine.DeviceService.Device;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.twin.Twin;
+import org.chancery.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** Shows the ingest status and all devices, or one device. The device, search text and page are in the URL. */
 @Route("devices")
 @RolesAllowed({"ADMINISTRATOR", "CITY_OPERATOR", "AUDITOR"})
-public class DevicesView extends Screen implements BeforeEnterObserver {
+public class DevicesView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
     /** The queue length changes without a commit, so it is polled. */
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    private final transient Optional<Depot> depot;
-    private final Div trouble = new Div();
-    private transient DevicesAddress address = DevicesAddress.ALL;
+    private final transient Optional<DeviceViewContext> context;
+    private final Div errorArea = new Div();
+    private transient DevicesViewLocation location = DevicesViewLocation.ALL;
 
     /** Reused while only the search or page changes, which preserves any newly issued keys on screen. */
     private transient Optional<DeviceList> list = Optional.empty();
@@ -46,94 +46,94 @@ public class DevicesView extends Screen implements BeforeEnterObserver {
 
     public DevicesView(
             Engine engine,
-            ObjectProvider<Twin> twins,
-            People people,
-            OfficeTime time,
-            Refusals refusals,
-            LiveChanges live) {
+            ObjectProvider<DigitalTwin> twins,
+            DisplayNameResolver people,
+            DateTimeFormats time,
+            ErrorMessages errors,
+            UiChangeBroadcaster live) {
         super("devices.title");
-        this.depot = Optional.ofNullable(twins.getIfAvailable())
+        this.context = Optional.ofNullable(twins.getIfAvailable())
                 .map(twin ->
-                        new Depot(SignedIn.actor(), engine.controlRoom(), twin, people, time, refusals, getLocale()));
+                        new DeviceViewContext(CurrentUser.actor(), engine.city(), twin, people, time, errors, getLocale()));
         addClassNames("wide", "devices");
-        if (depot.isPresent()) {
-            live.every(LOOK_AGAIN, this, () -> depot.ifPresent(this::look));
+        if (context.isPresent()) {
+            live.poll(POLL_INTERVAL, this, () -> context.ifPresent(this::update));
         } else {
             add(
                     new H1(t("devices.title")),
-                    new Notice(Notice.Kind.NOTE, t("devices.no-city"), t("devices.no-city.text")));
+                    new MessageBanner(MessageBanner.Kind.NOTE, t("devices.no-city"), t("devices.no-city.text")));
         }
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        address = DevicesAddress.of(event.getLocation().getQueryParameters());
+        location = DevicesViewLocation.of(event.getLocation().getQueryParameters());
         refresh = Optional.empty();
-        depot.ifPresent(this::look);
+        context.ifPresent(this::update);
     }
 
-    private void look(Depot parts) {
+    private void update(DeviceViewContext viewContext) {
         try {
             if (refresh.isPresent()) {
                 refresh.get().run();
             } else {
-                refresh = Optional.of(address.device().isEmpty() ? all(parts) : one(parts));
+                refresh = Optional.of(location.device().isEmpty() ? showList(viewContext) : showDevice(viewContext));
             }
-            trouble.removeAll();
-        } catch (EngineException refusal) {
-            if (trouble.getComponentCount() == 0) {
-                trouble.add(parts.notice(refusal));
+            errorArea.removeAll();
+        } catch (EngineException error) {
+            if (errorArea.getComponentCount() == 0) {
+                errorArea.add(viewContext.errorBanner(error));
             }
         }
     }
 
-    private Runnable all(Depot parts) {
+    private Runnable showList(DeviceViewContext viewContext) {
         if (list.isEmpty()) {
-            begin(t("devices.title"));
+            reset(t("devices.title"));
             Paragraph lead = new Paragraph(t("devices.lead"));
             lead.addClassName("lead");
-            DeviceList devices = new DeviceList(parts);
-            add(lead, new IntakePanel(parts), devices, new FaultList(parts, ""));
-            if (parts.actor().is(Actor.Role.ADMINISTRATOR)) {
-                add(new EnrolForm(parts, devices::refresh));
+            DeviceList devices = new DeviceList(viewContext);
+            add(lead, new IngestStatusPanel(viewContext), devices, new DeviceFaultList(viewContext, ""));
+            if (viewContext.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+                add(new DeviceEnrolmentForm(viewContext, devices::refresh));
             }
             list = Optional.of(devices);
         }
-        list.get().show(address);
+        list.get().show(location);
         return () -> getChildren().forEach(part -> {
-            if (part instanceof IntakePanel intake) {
-                intake.refresh();
-            } else if (part instanceof FaultList faults) {
+            if (part instanceof IngestStatusPanel ingest) {
+                ingest.refresh();
+            } else if (part instanceof DeviceFaultList faults) {
                 faults.refresh();
             }
         });
     }
 
-    private Runnable one(Depot parts) {
+    private Runnable showDevice(DeviceViewContext viewContext) {
         list = Optional.empty();
-        H1 heading = begin(t("devices.title"));
-        Anchor back = new Anchor(address.at("").href(), t("devices.all"));
+        H1 heading = reset(t("devices.title"));
+        Anchor back = new Anchor(location.withDevice("").href(), t("devices.all"));
         back.addClassName("back");
         addComponentAsFirst(back);
-        Optional<Device> device = parts.devices().find(parts.actor(), address.device());
+        Optional<Device> device = viewContext.devices().find(viewContext.actor(), location.device());
         if (device.isEmpty()) {
-            add(parts.empty("devices.unknown"));
+            add(viewContext.emptyState("devices.unknown"));
             return () -> {};
         }
-        heading.setText(parts.entity(address.device())
+        heading.setText(viewContext.entity(location.device())
                 .map(entity -> entity.name(t("devices.language")))
-                .orElse(address.device()));
-        retitle(heading.getText());
-        DevicePage page = new DevicePage(parts, device.get());
+                .orElse(location.device()));
+        setPageTitle(heading.getText());
+        DeviceDetailPanel page = new DeviceDetailPanel(viewContext, device.get());
         add(page);
         return page::refresh;
     }
 
-    private H1 begin(String title) {
+    private H1 reset(String title) {
         removeAll();
-        retitle(title);
+        setPageTitle(title);
         H1 heading = new H1(title);
-        add(heading, trouble);
+        add(heading, errorArea);
         return heading;
     }
 }

@@ -4,7 +4,7 @@ import com.vaadin.flow.component.html.Anchor;
 import com.vaadin.flow.component.html.AnchorTarget;
 import com.vaadin.flow.component.html.Span;
 import java.nio.charset.StandardCharsets;
-import org.chancery.engine.Edition;
+import org.chancery.engine.ModelRevisionRef;
 import org.springframework.web.util.UriUtils;
 
 /** Links to a revision's documentation in the user's language, as HTML and as PDF, each in a new tab. */
@@ -12,14 +12,14 @@ public class DocumentationLinks extends Span {
 
     private static final long serialVersionUID = 1;
 
-    public DocumentationLinks(Edition edition) {
+    public DocumentationLinks(ModelRevisionRef revision) {
         addClassName("documentation-links");
-        add(link(edition, "html"), new Span(" · "), link(edition, "pdf"));
+        add(link(revision, "html"), new Span(" · "), link(revision, "pdf"));
     }
 
-    private Anchor link(Edition edition, String format) {
+    private Anchor link(ModelRevisionRef revision, String format) {
         Anchor link = new Anchor(
-                "documentation/" + UriUtils.encodePathSegment(edition.text(), StandardCharsets.UTF_8) + "." + format
+                "documentation/" + UriUtils.encodePathSegment(revision.text(), StandardCharsets.UTF_8) + "." + format
                         + "?language=" + getLocale().getLanguage(),
                 getTranslation("documentation.link." + format),
                 AnchorTarget.BLANK);

@@ -7,7 +7,7 @@ import org.chancery.engine.ModelFiles;
 /** Edits a DMN file's diagram, tables and expressions in dmn-js. */
 @NpmPackage(value = "dmn-js", version = "17.10.2")
 @NpmPackage(value = "camunda-dmn-moddle", version = "1.3.1")
-final class DecisionEditor extends FileEditor {
+final class DecisionEditor extends DraftFileEditor {
 
     private static final long serialVersionUID = 1;
 
@@ -16,7 +16,7 @@ final class DecisionEditor extends FileEditor {
     }
 
     @Override
-    Kit kit(ModelFiles files, String file) {
-        return kit(TextPair.NONE, Map.of());
+    EditorConfig createConfig(ModelFiles files, String file) {
+        return createConfig(ProcessTextFiles.NONE, Map.of());
     }
 }

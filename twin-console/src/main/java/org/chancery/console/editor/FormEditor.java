@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.chancery.console.shell.Texts;
+import org.chancery.console.shell.MessageBundles;
 import org.chancery.engine.ModelFiles;
 
 /** Edits a form in the form-js editor. Field labels are stored in the texts of the process that uses the form. */
 @NpmPackage(value = "@bpmn-io/form-js-editor", version = "1.23.0")
-final class FormEditor extends FileEditor {
+final class FormEditor extends DraftFileEditor {
 
     private static final long serialVersionUID = 1;
     private static final Pattern SUBJECT = Pattern.compile("\"subject\"\\s*:\\s*\"(?!each\")(\\w{1,64})\"");
@@ -20,19 +20,19 @@ final class FormEditor extends FileEditor {
     }
 
     @Override
-    Kit kit(ModelFiles files, String file) {
-        return kit(TextPair.ofForm(files, file), offers(files));
+    EditorConfig createConfig(ModelFiles files, String file) {
+        return createConfig(ProcessTextFiles.ofForm(files, file), options(files));
     }
 
-    private Map<String, Object> offers(ModelFiles files) {
+    private Map<String, Object> options(ModelFiles files) {
         return Map.of(
                 "sayings",
-                ProcessKit.texts("org.chancery.console.messages", "form.", language()),
+                ProcessEditorOptions.messagesWithPrefix("org.chancery.console.messages", "form.", language()),
                 "fresh",
-                Stream.of(Texts.CHINESE, Texts.ENGLISH)
-                        .collect(Collectors.toMap(Object::toString, language -> words("form.fresh.", language))),
+                Stream.of(MessageBundles.CHINESE, MessageBundles.ENGLISH)
+                        .collect(Collectors.toMap(Object::toString, language -> messages("form.fresh.", language))),
                 "subjects",
-                files.ending(".form").values().stream()
+                files.filterBySuffix(".form").values().stream()
                         .flatMap(form -> SUBJECT.matcher(form).results())
                         .map(found -> found.group(1))
                         .distinct()

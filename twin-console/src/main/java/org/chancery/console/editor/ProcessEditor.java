@@ -16,26 +16,26 @@ import org.chancery.engine.ModelFiles;
 @NpmPackage(value = "bpmn-js-token-simulation", version = "0.39.4")
 @NpmPackage(value = "bpmn-auto-layout", version = "1.3.0")
 @NpmPackage(value = "bpmn-js-i18n", version = "2.3.0")
-final class ProcessEditor extends FileEditor {
+final class ProcessEditor extends DraftFileEditor {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Set<String> staffed;
+    private final transient Set<String> departments;
 
-    /** @param staffed the departments that have accounts */
-    ProcessEditor(Set<String> staffed) {
+    /** @param departments the departments that have accounts */
+    ProcessEditor(Set<String> departments) {
         super("process");
-        this.staffed = staffed;
+        this.departments = departments;
     }
 
     @Override
-    Kit kit(ModelFiles files, String file) {
-        ElementNames names = new ElementNames(files, file, language());
-        Map<String, Object> given = new HashMap<>(ProcessKit.of(files, staffed, language()));
-        names.all().ifPresent(all -> given.put("names", all));
-        return new Kit(
-                given,
-                changes -> names.filesWith(new ElementNames.Names(
+    EditorConfig createConfig(ModelFiles files, String file) {
+        ElementNameTranslations names = new ElementNameTranslations(files, file, language());
+        Map<String, Object> options = new HashMap<>(ProcessEditorOptions.of(files, departments, language()));
+        names.read().ifPresent(all -> options.put("names", all));
+        return new EditorConfig(
+                options,
+                changes -> names.apply(new ElementNameTranslations.Names(
                         changes.getOrDefault("mine", Map.of()), changes.getOrDefault("other", Map.of()))));
     }
 }

@@ -21,21 +21,21 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardsLeftOut;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Erasures;
-import org.chancery.engine.Erasures.Course;
-import org.chancery.engine.Erasures.State;
-import org.chancery.engine.Households;
-import org.chancery.engine.Shards;
-import org.chancery.twin.Twin;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.ErasureService.Progress;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.HouseholdService;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.twin.DigitalTwin;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
@@ -44,108 +44,108 @@ import org.springframework.beans.factory.ObjectProvider;
  */
 @Route("erasures")
 @RolesAllowed("DATA_OFFICER")
-public class ErasuresView extends Screen implements BeforeEnterObserver {
+public class ErasuresView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    private static final Comparator<Course> WAITING_THEN_NEWEST = Comparator.comparing(
-                    (Course erasure) -> erasure.state() != State.REQUESTED)
-            .thenComparing(Course::requestedAt, Comparator.reverseOrder());
+    private static final Comparator<Progress> WAITING_THEN_NEWEST = Comparator.comparing(
+                    (Progress erasure) -> erasure.state() != State.REQUESTED)
+            .thenComparing(Progress::requestedAt, Comparator.reverseOrder());
 
     private final transient Engine engine;
-    private final transient Optional<Twin> twin;
-    private final transient Refusals refusals;
-    private final transient OfficeTime time;
-    private final transient ErasureWords words;
-    private final Div chosen = new Div();
+    private final transient Optional<DigitalTwin> twin;
+    private final transient ErrorMessages errors;
+    private final transient DateTimeFormats time;
+    private final transient ErasureFormatter formatter;
+    private final Div detail = new Div();
     private final Div list = new Div();
     private final TextField number = new TextField(t("case.number"));
     private final TextField device = new TextField(t("households.device"));
-    private String looked = "";
+    private String selectedId = "";
 
     public ErasuresView(
             Engine engine,
-            ObjectProvider<Twin> twins,
-            Shards shards,
-            Refusals refusals,
-            OfficeTime time,
-            ErasureWords words,
-            LiveChanges live) {
+            ObjectProvider<DigitalTwin> twins,
+            ShardRegistry shards,
+            ErrorMessages errors,
+            DateTimeFormats time,
+            ErasureFormatter formatter,
+            UiChangeBroadcaster live) {
         super("erasures.title");
         this.engine = engine;
         this.twin = Optional.ofNullable(twins.getIfAvailable());
-        this.refusals = refusals;
+        this.errors = errors;
         this.time = time;
-        this.words = words;
+        this.formatter = formatter;
         addClassNames("wide", "erasures");
         Paragraph lead = new Paragraph(t("erasures.lead"));
         lead.addClassName("lead");
-        add(new H1(t("erasures.title")), lead, search(number, t("erasures.persons.go"), "case"));
-        twin.ifPresent(city -> add(search(device, t("households.go"), "device")));
-        add(chosen, new H2(t("erasures.all")), new ShardsLeftOut(shards, live), list);
-        live.refresh(this, this::show);
+        add(new H1(t("erasures.title")), lead, searchBar(number, t("erasures.persons.go"), "case"));
+        twin.ifPresent(city -> add(searchBar(device, t("households.go"), "device")));
+        add(detail, new H2(t("erasures.all")), new UnavailableShardsBanner(shards, live), list);
+        live.subscribe(this, this::refresh);
     }
 
-    private static Div search(TextField field, String label, String what) {
-        field.addKeyPressListener(Key.ENTER, pressed -> look(what, field.getValue()));
-        NativeButton go = new NativeButton(label, click -> look(what, field.getValue()));
+    private static Div searchBar(TextField field, String label, String parameter) {
+        field.addKeyPressListener(Key.ENTER, pressed -> navigate(parameter, field.getValue()));
+        NativeButton go = new NativeButton(label, click -> navigate(parameter, field.getValue()));
         go.addClassName("action");
         Div bar = new Div(field, go);
         bar.addClassName("search-bar");
         return bar;
     }
 
-    static void look(String what, String value) {
-        UI.getCurrent().navigate(ErasuresView.class, QueryParameters.simple(Map.of(what, value.strip())));
+    static void navigate(String parameter, String value) {
+        UI.getCurrent().navigate(ErasuresView.class, QueryParameters.simple(Map.of(parameter, value.strip())));
     }
 
-    static RouterLink link(String text, String what, String value) {
+    static RouterLink link(String text, String parameter, String value) {
         RouterLink link = new RouterLink(text, ErasuresView.class);
-        link.setQueryParameters(QueryParameters.simple(Map.of(what, value)));
+        link.setQueryParameters(QueryParameters.simple(Map.of(parameter, value)));
         return link;
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
         QueryParameters parameters = event.getLocation().getQueryParameters();
-        looked = parameters.getSingleParameter("id").orElse("");
+        selectedId = parameters.getSingleParameter("id").orElse("");
         number.setValue(parameters.getSingleParameter("case").orElse(""));
         device.setValue(parameters.getSingleParameter("device").orElse(""));
-        chosen.removeAll();
+        detail.removeAll();
         try {
             if (!number.getValue().isBlank()) {
-                chosen.add(new PersonsPanel(engine, refusals, words, number.getValue()));
+                detail.add(new DataSubjectsPanel(engine, errors, formatter, number.getValue()));
             } else if (!device.getValue().isBlank() && twin.isPresent()) {
-                chosen.add(new HouseholdsPanel(
-                        engine.controlRoom(), twin.get(), time, refusals, words, device.getValue()));
+                detail.add(new HouseholdErasurePanel(
+                        engine.city(), twin.get(), time, errors, formatter, device.getValue()));
             }
-        } catch (EngineException refusal) {
-            chosen.add(refusals.notice(refusal, getLocale()));
+        } catch (EngineException error) {
+            detail.add(errors.banner(error, getLocale()));
         }
-        show();
+        refresh();
     }
 
-    private Households households() {
-        return engine.controlRoom().households();
+    private HouseholdService households() {
+        return engine.city().households();
     }
 
-    private void show() {
+    private void refresh() {
         list.removeAll();
-        List<Course> all = new ArrayList<>(engine.erasures().list(SignedIn.actor()));
-        twin.ifPresent(city -> all.addAll(households().erasures(SignedIn.actor())));
+        List<Progress> all = new ArrayList<>(engine.erasures().list(CurrentUser.actor()));
+        twin.ifPresent(city -> all.addAll(households().erasures(CurrentUser.actor())));
         all.sort(WAITING_THEN_NEWEST);
         all.stream()
-                .filter(one -> one.id().equals(looked))
+                .filter(one -> one.id().equals(selectedId))
                 .findFirst()
-                .or(() -> twin.flatMap(city -> households().erasure(SignedIn.actor(), looked)))
-                .ifPresent(this::decide);
+                .or(() -> twin.flatMap(city -> households().findErasure(CurrentUser.actor(), selectedId)))
+                .ifPresent(this::showDecision);
         if (all.isEmpty()) {
             Div empty = new Div(new Paragraph(t("erasures.none")));
             empty.addClassName("empty");
             list.add(empty);
             return;
         }
-        Rows rows = new Rows(
+        DataTable rows = new DataTable(
                 t("erasures.all"),
                 List.of(
                         t(twin.isPresent() ? "households.case-or-device" : "case.number"),
@@ -153,34 +153,34 @@ public class ErasuresView extends Screen implements BeforeEnterObserver {
                         t("erasure.ground"),
                         t("erasure.state"),
                         t("erasure.open")));
-        for (Course one : all) {
-            rows.row(
-                    about(one),
-                    text(words.minute(one.requestedAt(), getLocale())),
-                    text(t("erasure.ground." + one.ground())),
-                    text(words.state(one, getLocale())),
+        for (Progress one : all) {
+            rows.addRow(
+                    subjectLink(one),
+                    text(formatter.formatTime(one.requestedAt(), getLocale())),
+                    text(t("erasure.ground." + one.legalBasis())),
+                    text(formatter.state(one, getLocale())),
                     link(t("erasure.look"), "id", one.id()));
         }
         list.add(rows);
     }
 
-    private Component about(Course erasure) {
+    private Component subjectLink(Progress erasure) {
         return switch (erasure) {
-            case Erasures.Erasure one -> new Anchor("case/" + one.caseNumber(), one.caseNumber());
-            case Households.Erasure one ->
+            case ErasureService.Erasure one -> new Anchor("case/" + one.caseNumber(), one.caseNumber());
+            case HouseholdService.Erasure one ->
                 link(t("households.at", one.device(), one.tenancy()), "device", one.device());
         };
     }
 
-    private void decide(Course erasure) {
+    private void showDecision(Progress erasure) {
         boolean same =
-                chosen.getChildren().anyMatch(shown -> shown instanceof DecisionPanel panel && panel.shows(erasure));
+                detail.getChildren().anyMatch(shown -> shown instanceof ErasureDecisionPanel panel && panel.isUpToDate(erasure));
         if (!same) {
-            chosen.removeAll();
-            chosen.add(
+            detail.removeAll();
+            detail.add(
                     switch (erasure) {
-                        case Erasures.Erasure one -> new DecisionPanel(engine.erasures(), refusals, words, one);
-                        case Households.Erasure one -> new DecisionPanel(households(), refusals, words, one);
+                        case ErasureService.Erasure one -> new ErasureDecisionPanel(engine.erasures(), errors, formatter, one);
+                        case HouseholdService.Erasure one -> new ErasureDecisionPanel(households(), errors, formatter, one);
                     });
         }
     }

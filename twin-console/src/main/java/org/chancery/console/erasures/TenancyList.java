@@ -10,52 +10,52 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Question;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Rows;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ConfirmationBanner;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.DataTable;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Households;
-import org.chancery.engine.Households.Tenancy;
+import org.chancery.engine.HouseholdService;
+import org.chancery.engine.HouseholdService.Tenancy;
 
 /** Lists a device's households and lets authorised users record a new one. */
 public class TenancyList extends Div {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Households households;
+    private final transient HouseholdService households;
     private final transient Actor actor;
-    private final transient OfficeTime time;
-    private final transient Refusals refusals;
-    private final transient Optional<Function<Tenancy, Component>> more;
+    private final transient DateTimeFormats time;
+    private final transient ErrorMessages errors;
+    private final transient Optional<Function<Tenancy, Component>> extraColumn;
     private final String device;
     private final Div table = new Div();
-    private final Div answer = new Div();
-    private final NativeButton moveIn = new NativeButton(getTranslation("households.move"), click -> ask());
+    private final Div feedback = new Div();
+    private final NativeButton moveIn = new NativeButton(getTranslation("households.move"), click -> confirmMoveIn());
     private transient List<Tenancy> shown = List.of();
 
-    /** @param more creates each row's cell in an additional column */
+    /** @param extraColumn creates each row's cell in an additional column */
     public TenancyList(
-            Households households,
+            HouseholdService households,
             Actor actor,
             String device,
-            OfficeTime time,
-            Refusals refusals,
-            Optional<Function<Tenancy, Component>> more) {
+            DateTimeFormats time,
+            ErrorMessages errors,
+            Optional<Function<Tenancy, Component>> extraColumn) {
         this.households = households;
         this.actor = actor;
         this.device = device;
         this.time = time;
-        this.refusals = refusals;
-        this.more = more;
+        this.errors = errors;
+        this.extraColumn = extraColumn;
         addClassName("tenancies");
         moveIn.addClassNames("action", "plain");
-        answer.getElement().setAttribute("tabindex", "-1");
-        add(table, answer);
-        if (Stream.of(Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER).anyMatch(actor::is)) {
+        feedback.getElement().setAttribute("tabindex", "-1");
+        add(table, feedback);
+        if (Stream.of(Role.ADMINISTRATOR, Role.CITY_OPERATOR, Role.DATA_OFFICER).anyMatch(actor::hasRole)) {
             add(moveIn);
         }
         refresh();
@@ -66,61 +66,61 @@ public class TenancyList extends Div {
         if (!now.equals(shown)) {
             shown = now;
             table.removeAll();
-            table.add(rows());
+            table.add(buildTable());
         }
     }
 
-    private Rows rows() {
+    private DataTable buildTable() {
         List<String> columns = new ArrayList<>(List.of(
                 getTranslation("households.one"),
                 getTranslation("households.since"),
                 getTranslation("households.until"),
                 getTranslation("households.readings")));
-        more.ifPresent(any -> columns.add(getTranslation("households.erasure")));
-        Rows rows = new Rows(getTranslation("households.title"), columns);
+        extraColumn.ifPresent(any -> columns.add(getTranslation("households.erasure")));
+        DataTable rows = new DataTable(getTranslation("households.title"), columns);
         for (Tenancy tenancy : shown) {
             List<Component> cells = new ArrayList<>(List.of(
                     new Span(getTranslation("households.number", tenancy.number())),
-                    moment(tenancy.since(), tenancy.equals(shown.getLast()), "households.since.first"),
-                    moment(tenancy.until(), tenancy.equals(shown.getFirst()), "households.until.present"),
+                    timeCell(tenancy.since(), tenancy.equals(shown.getLast()), "households.since.first"),
+                    timeCell(tenancy.until(), tenancy.equals(shown.getFirst()), "households.until.present"),
                     new Span(getTranslation(tenancy.erased() ? "erasures.person.erased" : "erasures.person.kept"))));
-            more.ifPresent(offer -> cells.add(offer.apply(tenancy)));
-            rows.row(cells.toArray(Component[]::new));
+            extraColumn.ifPresent(cell -> cells.add(cell.apply(tenancy)));
+            rows.addRow(cells.toArray(Component[]::new));
         }
         return rows;
     }
 
-    /** @param open whether the period is unbounded at this end; a time lost in a restore is merely unknown */
-    private Span moment(Optional<Instant> at, boolean open, String key) {
-        return new Span(at.map(known -> time.minute(known, getLocale())).orElse(open ? getTranslation(key) : "–"));
+    /** @param unbounded whether the period is unbounded at this end; a time lost in a restore is merely unknown */
+    private Span timeCell(Optional<Instant> at, boolean unbounded, String key) {
+        return new Span(at.map(known -> time.dateTime(known, getLocale())).orElse(unbounded ? getTranslation(key) : "–"));
     }
 
-    private void ask() {
-        int ending = shown.getFirst().number();
+    private void confirmMoveIn() {
+        int currentTenancy = shown.getFirst().number();
         NativeButton back = new NativeButton(getTranslation("devices.back"), click -> {
-            answer.removeAll();
+            feedback.removeAll();
             moveIn.setVisible(true);
             moveIn.focus();
         });
-        answer.removeAll();
-        answer.add(new Question(
+        feedback.removeAll();
+        feedback.add(new ConfirmationBanner(
                 getTranslation("households.move.sure"),
-                getTranslation("households.move.text", ending),
-                new NativeButton(getTranslation("households.move.yes"), click -> enter(ending)),
+                getTranslation("households.move.text", currentTenancy),
+                new NativeButton(getTranslation("households.move.yes"), click -> recordMoveIn(currentTenancy)),
                 back));
         moveIn.setVisible(false);
     }
 
-    private void enter(int ending) {
-        answer.removeAll();
+    private void recordMoveIn(int currentTenancy) {
+        feedback.removeAll();
         moveIn.setVisible(true);
         try {
-            households.moveIn(actor, device, ending);
-            answer.add(new Notice(Notice.Kind.DONE, getTranslation("households.move.done", ending + 1), ""));
-        } catch (EngineException refusal) {
-            answer.add(refusals.notice(refusal, getLocale()));
+            households.moveIn(actor, device, currentTenancy);
+            feedback.add(new MessageBanner(MessageBanner.Kind.DONE, getTranslation("households.move.done", currentTenancy + 1), ""));
+        } catch (EngineException error) {
+            feedback.add(errors.banner(error, getLocale()));
         }
-        answer.getElement().callJsFunction("focus");
+        feedback.getElement().callJsFunction("focus");
         refresh();
     }
 }

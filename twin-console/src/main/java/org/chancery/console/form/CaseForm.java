@@ -24,7 +24,7 @@ public class CaseForm extends Component {
 
     private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
-    private static final List<String> SAYINGS = List.of(
+    private static final List<String> MESSAGE_KEYS = List.of(
             "required",
             "pattern",
             "min",
@@ -41,8 +41,8 @@ public class CaseForm extends Component {
             "none",
             "restored");
 
-    private String shown = "{}";
-    private String place = "";
+    private String currentSchema = "{}";
+    private String storageKey = "";
 
     public CaseForm() {
         addAttachListener(attached -> BundledScripts.FORM.load(attached.getUI()));
@@ -54,9 +54,9 @@ public class CaseForm extends Component {
     /**
      * The submitted values and the browser's validation errors.
      *
-     * @param attempt the same for every submission of the same input, even across page reloads
+     * @param idempotencyKey the same for every submission of the same input, even across page reloads
      */
-    public record Submission(Map<String, Object> values, List<Problem> problems, String attempt) {}
+    public record Submission(Map<String, Object> values, List<Problem> problems, String idempotencyKey) {}
 
     /**
      * @param schema the form-js schema
@@ -64,30 +64,30 @@ public class CaseForm extends Component {
      * @param texts the model's texts: {@code field.<key>}, {@code option.<key>.<value>}
      */
     public void show(String schema, Map<String, Object> values, Map<String, String> texts, boolean readOnly) {
-        ObjectNode what = JSON.createObjectNode();
-        shown = schema;
-        what.set("schema", FormTexts.localised(JSON.readTree(schema), texts));
-        what.set("data", JSON.valueToTree(FormTexts.parsedLists(values)));
-        ObjectNode sayings = what.putObject("texts");
-        SAYINGS.forEach(key -> sayings.put(key, getTranslation("form." + key)));
-        what.put("readOnly", readOnly);
+        ObjectNode state = JSON.createObjectNode();
+        currentSchema = schema;
+        state.set("schema", FormSchemaLocalizer.localize(JSON.readTree(schema), texts));
+        state.set("data", JSON.valueToTree(FormSchemaLocalizer.parseLists(values)));
+        ObjectNode messages = state.putObject("texts");
+        MESSAGE_KEYS.forEach(key -> messages.put(key, getTranslation("form." + key)));
+        state.put("readOnly", readOnly);
         getElement()
                 .getNode()
-                .runWhenAttached(page -> page.beforeClientResponse(this, last -> send(page, schema, what, readOnly)));
+                .runWhenAttached(ui -> ui.beforeClientResponse(this, context -> send(ui, schema, state, readOnly)));
     }
 
     /** Runs just before the response, when the page's URL is certain to be this form's. */
-    private void send(UI page, String schema, ObjectNode what, boolean readOnly) {
+    private void send(UI ui, String schema, ObjectNode state, boolean readOnly) {
         if (!readOnly) {
-            place = TypedInput.place(page, schema);
-            what.put("place", place);
+            storageKey = UnsentInputStorage.storageKey(ui, schema);
+            state.put("place", storageKey);
         }
-        getElement().callJsFunction("show", what.toString());
+        getElement().callJsFunction("show", state.toString());
     }
 
     /** Clears the input stored in the browser after a successful submission. */
-    void accepted(UI page) {
-        TypedInput.forget(page, place);
+    void clearStoredInput(UI ui) {
+        UnsentInputStorage.remove(ui, storageKey);
     }
 
     /** Requests the values from the browser; they are delivered to the {@link #onSubmit} listener. */
@@ -97,17 +97,17 @@ public class CaseForm extends Component {
 
     public void onSubmit(Consumer<Submission> listener) {
         getElement()
-                .addEventListener("form-submit", event -> listener.accept(read(event, JSON.readTree(shown))))
+                .addEventListener("form-submit", event -> listener.accept(parseSubmission(event, JSON.readTree(currentSchema))))
                 .addEventData("event.detail.data")
                 .addEventData("event.detail.problems")
                 .addEventData("event.detail.attempt");
     }
 
     /** Shows problems beside their fields. */
-    public void mark(List<Problem> problems) {
+    public void showProblems(List<Problem> problems) {
         ObjectNode byField = JSON.createObjectNode();
         problems.forEach(
-                problem -> byField.withArray("/" + escape(problem.field())).add(problem.text()));
+                problem -> byField.withArray("/" + escapePointer(problem.field())).add(problem.text()));
         getElement().callJsFunction("mark", byField.toString());
     }
 
@@ -117,21 +117,21 @@ public class CaseForm extends Component {
 
     /** Returns a field's label by key, for summaries of server-side errors. */
     static String label(String schema, String key, Map<String, String> texts) {
-        return FormTexts.label(JSON.readTree(schema), key, texts);
+        return FormSchemaLocalizer.label(JSON.readTree(schema), key, texts);
     }
 
-    private static Submission read(DomEvent event, JsonNode schema) {
+    private static Submission parseSubmission(DomEvent event, JsonNode schema) {
         JsonNode detail = event.getEventData();
         Map<String, Object> values =
                 JSON.readValue(detail.get("event.detail.data").asString(), new TypeReference<>() {});
         List<Problem> problems =
                 JSON.readValue(detail.get("event.detail.problems").asString(), new TypeReference<>() {});
-        String attempt = detail.get("event.detail.attempt").asString();
-        return new Submission(EmptiedLists.with(schema, values), problems, attempt);
+        String idempotencyKey = detail.get("event.detail.attempt").asString();
+        return new Submission(EmptyListNormalizer.normalize(schema, values), problems, idempotencyKey);
     }
 
     /** Escapes a JSON Pointer token (RFC 6901 §3). */
-    private static String escape(String key) {
+    private static String escapePointer(String key) {
         return key.replace("~", "~0").replace("/", "~1");
     }
 }

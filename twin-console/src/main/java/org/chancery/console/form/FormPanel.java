@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.Refusals;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
 import org.chancery.ledger.LedgerException;
 
@@ -21,105 +21,105 @@ public class FormPanel extends Div {
 
     private static final long serialVersionUID = 1;
 
-    private final Div above = new Div();
+    private final Div feedback = new Div();
     private final CaseForm form = new CaseForm();
-    private final NativeButton send;
-    private final transient Refusals refusals;
+    private final NativeButton submitButton;
+    private final transient ErrorMessages errors;
     private final String schema;
     private final Map<String, String> texts;
-    private boolean repeatable;
-    private String attempt = "";
+    private boolean idempotent;
+    private String idempotencyKey = "";
 
-    /** @param act handles valid values; its exceptions are shown above the form */
+    /** @param onSubmit handles valid values; its exceptions are shown above the form */
     public FormPanel(
-            Refusals refusals,
+            ErrorMessages errors,
             String schema,
             Map<String, Object> values,
             Map<String, String> texts,
             String button,
-            Consumer<Map<String, Object>> act) {
-        this.refusals = refusals;
+            Consumer<Map<String, Object>> onSubmit) {
+        this.errors = errors;
         this.schema = schema;
         this.texts = Map.copyOf(texts);
         addClassName("form-panel");
         form.show(schema, values, texts, false);
-        form.onSubmit(submission -> received(submission, act));
-        send = new NativeButton(button);
-        send.addClassNames("action", "primary");
-        send.addClickListener(click -> {
-            send.setEnabled(false);
+        form.onSubmit(submission -> handleSubmission(submission, onSubmit));
+        submitButton = new NativeButton(button);
+        submitButton.addClassNames("action", "primary");
+        submitButton.addClickListener(click -> {
+            submitButton.setEnabled(false);
             form.submit();
         });
-        add(above, form, send);
-        addAttachListener(attached -> holdStill());
+        add(feedback, form, submitButton);
+        addAttachListener(attached -> deferBlurUntilClick());
     }
 
     /** Delays the field's blur until after the click, since its error line could otherwise move the button. */
-    private void holdStill() {
-        send.getElement()
+    private void deferBlurUntilClick() {
+        submitButton.getElement()
                 .executeJs("this.onmousedown = (down) => down.preventDefault(); this.onclick = () => this.focus()");
     }
 
     /** Declares resubmission safe, so that the user is advised to submit again after a timeout. */
-    public FormPanel repeatable() {
-        repeatable = true;
+    public FormPanel markIdempotent() {
+        idempotent = true;
         return this;
     }
 
     /** Returns a key that is the same for every submission of the same input. */
-    public String attempt() {
-        return attempt;
+    public String idempotencyKey() {
+        return idempotencyKey;
     }
 
-    private void received(CaseForm.Submission submission, Consumer<Map<String, Object>> act) {
+    private void handleSubmission(CaseForm.Submission submission, Consumer<Map<String, Object>> onSubmit) {
         UI page = UI.getCurrent();
-        attempt = submission.attempt();
-        above.removeAll();
+        idempotencyKey = submission.idempotencyKey();
+        feedback.removeAll();
         try {
             if (submission.problems().isEmpty()) {
-                act.accept(submission.values());
-                form.accepted(page);
+                onSubmit.accept(submission.values());
+                form.clearStoredInput(page);
             } else {
-                summarise(submission.problems());
+                showErrorSummary(submission.problems());
             }
-        } catch (EngineException refusal) {
-            refuse(refusal);
+        } catch (EngineException failure) {
+            showError(failure);
         } catch (LedgerException.UnknownOutcome unknown) {
-            refuse(new EngineException.UnknownOutcome(unknown.recordId(), unknown));
+            showError(new EngineException.UnknownOutcome(unknown.recordId(), unknown));
         } catch (LedgerException.NoQuorum unreachable) {
-            refuse(new EngineException.NoQuorum(unreachable)); // from the subject key store, which has no commit gate
+            showError(new EngineException.NoQuorum(unreachable)); // from the subject key store, which has no commit gate
         } finally {
-            send.setEnabled(true);
+            submitButton.setEnabled(true);
         }
     }
 
     /** Shows why a submission was rejected. Asynchronous handlers must call this themselves. */
-    public void refuse(EngineException refusal) {
-        if (refusal instanceof EngineException.InvalidInput invalid) {
+    public void showError(EngineException failure) {
+        if (failure instanceof EngineException.InvalidInput invalid) {
             List<CaseForm.Problem> problems =
-                    invalid.problems().stream().map(this::readable).toList();
-            form.mark(problems);
-            summarise(problems);
+                    invalid.problems().stream().map(this::toFormProblem).toList();
+            form.showProblems(problems);
+            showErrorSummary(problems);
             return;
         }
-        above.add(
-                repeatable && refusal instanceof EngineException.UnknownOutcome
-                        ? new Notice(
-                                Notice.Kind.PROBLEM,
-                                refusals.title(refusal, getLocale()),
+        feedback.add(
+                idempotent && failure instanceof EngineException.UnknownOutcome
+                        ? new MessageBanner(
+                                MessageBanner.Kind.PROBLEM,
+                                errors.title(failure, getLocale()),
                                 getTranslation("form.send-again"))
-                        : refusals.notice(refusal, getLocale()));
-        above.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
+                        : errors.banner(failure, getLocale()));
+        feedback.getElement().setAttribute("tabindex", "-1").executeJs("this.focus(); this.scrollIntoView()");
     }
 
-    private CaseForm.Problem readable(EngineException.InvalidInput.Problem problem) {
+    private CaseForm.Problem toFormProblem(EngineException.InvalidInput.Problem problem) {
         Locale locale = getLocale();
-        String text = refusals.text(problem.code(), problem.details(), texts, locale);
+        String text = errors.text(problem.code(), problem.details(), texts, locale);
         String label = problem.field().isEmpty() ? "" : CaseForm.label(schema, problem.field(), texts);
         return new CaseForm.Problem(problem.field(), label, text);
     }
 
-    private void summarise(List<CaseForm.Problem> problems) {
+    private void showErrorSummary(List<CaseForm.Problem> problems) {
         UnorderedList list = new UnorderedList();
         for (CaseForm.Problem problem : problems) {
             String line = problem.label().isEmpty()
@@ -132,18 +132,18 @@ public class FormPanel extends Div {
         Div summary = new Div(new H2(getTranslation("form.summary")), list);
         summary.addClassNames("notice", "notice-problem", "error-summary");
         summary.getElement().setAttribute("role", "alert").setAttribute("tabindex", "-1");
-        above.add(summary);
+        feedback.add(summary);
         summary.getElement().executeJs("this.focus(); this.scrollIntoView({block: 'start'})");
         // Prefix the title while the summary is shown: screen readers announce the title first.
         Page page = UI.getCurrent().getPage();
         String error = getTranslation("form.error-title") + " ";
         page.executeJs("document.title = $0 + document.title.replace($0, '')", error);
-        summary.addDetachListener(gone -> page.executeJs("document.title = document.title.replace($0, '')", error));
+        summary.addDetachListener(detached -> page.executeJs("document.title = document.title.replace($0, '')", error));
     }
 
     /** Shows a message above the form. */
-    public void say(Notice notice) {
-        above.removeAll();
-        above.add(notice);
+    public void showBanner(MessageBanner banner) {
+        feedback.removeAll();
+        feedback.add(banner);
     }
 }

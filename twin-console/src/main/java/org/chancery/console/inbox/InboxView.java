@@ -18,272 +18,272 @@ import java.time.Clock;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import org.chancery.console.access.People;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.ModelTexts;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardsLeftOut;
-import org.chancery.console.shell.Texts;
-import org.chancery.console.shell.Tick;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.shell.HtmlCheckbox;
 import org.chancery.engine.Actor.Role;
-import org.chancery.engine.Bulk;
-import org.chancery.engine.Duties;
+import org.chancery.engine.BulkTaskOperation;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.Engine;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Inboxes;
-import org.chancery.engine.Inboxes.Choices;
-import org.chancery.engine.Inboxes.Next;
-import org.chancery.engine.Shards;
+import org.chancery.engine.InboxService;
+import org.chancery.engine.InboxService.FilterOptions;
+import org.chancery.engine.InboxService.NextResult;
+import org.chancery.engine.ShardRegistry;
 
 /** The open tasks, next to the selected task. The filter, order, page, selection and task are in the URL. */
 @Route("inbox")
 @RolesAllowed({"CLERK", "SUPERVISOR", "APPLICANT"})
-public class InboxView extends Screen implements BeforeEnterObserver {
+public class InboxView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
-    private final transient Inboxes inboxes;
-    private final transient TaskPanels panels;
-    private final transient Refusals refusals;
-    private final transient InboxWords words;
+    private final transient InboxService inboxService;
+    private final transient TaskPanelFactory panels;
+    private final transient ErrorMessages errors;
+    private final transient InboxFormatter formatter;
     private final boolean staff = isStaff();
-    private final InboxTools tools;
-    private final TaskList list;
-    private final FoundCases cases;
-    private final Div said = new Div();
+    private final InboxToolbar toolbar;
+    private final InboxTaskList list;
+    private final CaseSearchResults cases;
+    private final Div feedback = new Div();
     private final Div detail = new Div();
     private final RouterLink back;
-    private transient InboxAddress address = InboxAddress.PLAIN;
-    private transient Choices choices;
+    private transient InboxLocation location = InboxLocation.DEFAULT;
+    private transient FilterOptions choices;
 
     public InboxView(
             Engine engine,
-            Shards shards,
-            Texts texts,
-            ModelTexts models,
-            OfficeTime time,
-            People people,
+            ShardRegistry shards,
+            MessageBundles texts,
+            ModelTextCache models,
+            DateTimeFormats time,
+            DisplayNameResolver people,
             Clock clock,
-            Refusals refusals,
-            TaskPanels panels,
-            LiveChanges live) {
-        super(title());
+            ErrorMessages errors,
+            TaskPanelFactory panels,
+            UiChangeBroadcaster live) {
+        super(titleKey());
         this.engine = engine;
-        this.inboxes = engine.workplace().inboxes();
+        this.inboxService = engine.backOffice().inboxes();
         this.panels = panels;
-        this.refusals = refusals;
-        this.words = new InboxWords(texts, models, time, people, clock, getLocale());
-        tools = new InboxTools(inboxes, words, refusals, this::go);
-        tools.setVisible(staff);
-        list = new TaskList(inboxes, words, panels, staff, new OfList());
-        cases = new FoundCases(inboxes, words);
-        back = address.link(t("inbox.back"));
+        this.errors = errors;
+        this.formatter = new InboxFormatter(texts, models, time, people, clock, getLocale());
+        toolbar = new InboxToolbar(inboxService, formatter, errors, this::navigate);
+        toolbar.setVisible(staff);
+        list = new InboxTaskList(inboxService, formatter, panels, staff, new TaskListListener());
+        cases = new CaseSearchResults(inboxService, formatter);
+        back = location.link(t("inbox.back"));
         back.addClassName("back");
-        Div left = new Div(tools, list, cases);
+        Div left = new Div(toolbar, list, cases);
         left.addClassNames("inbox-list", "dense");
         Div right = new Div(back, detail);
         right.addClassName("inbox-detail");
         Div both = new Div(left, right);
         both.addClassName("master-detail");
-        said.addClassName("inbox-said");
+        feedback.addClassName("inbox-said");
         addClassNames("wide", "inbox");
-        add(head(), new ShardsLeftOut(shards, live), said, both);
+        add(header(), new UnavailableShardsBanner(shards, live), feedback, both);
         addAttachListener(attached -> attached.getUI().getPage().addJavaScript("context://console/inbox.js"));
-        live.refresh(this, new Paced(live, this, this::refresh));
+        live.subscribe(this, new ThrottledRefresh(live, this, this::refresh));
     }
 
     private static boolean isStaff() {
-        return SignedIn.actor().is(Role.CLERK) || SignedIn.actor().is(Role.SUPERVISOR);
+        return CurrentUser.actor().hasRole(Role.CLERK) || CurrentUser.actor().hasRole(Role.SUPERVISOR);
     }
 
     /** Applicants get a different title: they do not claim tasks from a pool. */
-    private static String title() {
+    private static String titleKey() {
         return isStaff() ? "inbox.title" : "nav.asked";
     }
 
     /** Returns the query parameters that open this task in the inbox. */
-    public static QueryParameters address(String taskId) {
-        return InboxAddress.PLAIN.opening(taskId).query();
+    public static QueryParameters taskParameters(String taskId) {
+        return InboxLocation.DEFAULT.withTask(taskId).toQueryParameters();
     }
 
-    private Div head() {
-        Div head = new Div(new H1(t(title())));
-        head.addClassName("inbox-head");
+    private Div header() {
+        Div header = new Div(new H1(t(titleKey())));
+        header.addClassName("inbox-head");
         if (staff) {
             NativeButton next = new NativeButton(t("inbox.next"), click -> {
-                said.removeAll();
-                next();
+                feedback.removeAll();
+                openNextTask();
             });
             next.addClassNames("action", "primary");
             next.setId("inbox-next");
             next.getElement().setAttribute("data-key", "next");
             NativeDetails order = new NativeDetails(t("inbox.next.order"), new Paragraph(t("inbox.next.order.text")));
-            head.add(opensNext(), next, order);
+            header.add(autoOpenCheckbox(), next, order);
         }
-        return head;
+        return header;
     }
 
-    private Tick opensNext() {
-        Tick[] tick = new Tick[1];
-        tick[0] = new Tick("opens-next", t("inbox.next.auto"), wanted -> {
-            said.removeAll();
-            if (!attempt(() -> inboxes.openNext(SignedIn.actor(), wanted))) {
-                tick[0].set(!wanted);
+    private HtmlCheckbox autoOpenCheckbox() {
+        HtmlCheckbox[] checkbox = new HtmlCheckbox[1];
+        checkbox[0] = new HtmlCheckbox("opens-next", t("inbox.next.auto"), enabled -> {
+            feedback.removeAll();
+            if (!tryExecute(() -> inboxService.setAutoAdvance(CurrentUser.actor(), enabled))) {
+                checkbox[0].setChecked(!enabled);
             }
         });
-        tick[0].set(inboxes.opensNext(SignedIn.actor()));
-        return tick[0];
+        checkbox[0].setChecked(inboxService.isAutoAdvance(CurrentUser.actor()));
+        return checkbox[0];
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        InboxAddress asked = InboxAddress.of(event.getLocation().getQueryParameters());
-        boolean sameList = choices != null && asked.listsAs(address);
-        boolean keepsSelection = address.overflows() && asked.filter().equals(address.filter());
+        InboxLocation requested = InboxLocation.of(event.getLocation().getQueryParameters());
+        boolean sameList = choices != null && requested.hasSameList(location);
+        boolean keepsSelection = location.isSelectionTooLarge() && requested.filter().equals(location.filter());
         // Opening or closing a task leaves the rows in place; requesting the same list again reloads it.
-        boolean stays = sameList && !(asked.task().isEmpty() && address.task().isEmpty());
-        address = keepsSelection ? asked.selecting(address.selection()) : asked;
-        said.removeAll();
-        if (!stays) {
-            listAnew();
+        boolean keepRows = sameList && !(requested.task().isEmpty() && location.task().isEmpty());
+        location = keepsSelection ? requested.withSelection(location.selection()) : requested;
+        feedback.removeAll();
+        if (!keepRows) {
+            reload();
         }
         showTask();
     }
 
-    private void go(InboxAddress to) {
-        UI.getCurrent().navigate(InboxView.class, to.query());
+    private void navigate(InboxLocation to) {
+        UI.getCurrent().navigate(InboxView.class, to.toQueryParameters());
     }
 
     /** Replaces the URL in place, so that each selection change does not add a history entry. */
-    private void become(InboxAddress now) {
-        address = now;
-        list.follow(address);
-        back.setQueryParameters(address.opening("").query());
-        getUI().ifPresent(ui -> ui.getPage().getHistory().replaceState(null, new Location("inbox", address.query())));
+    private void replaceLocation(InboxLocation newLocation) {
+        location = newLocation;
+        list.updateLocation(location);
+        back.setQueryParameters(location.withTask("").toQueryParameters());
+        getUI().ifPresent(ui -> ui.getPage().getHistory().replaceState(null, new Location("inbox", location.toQueryParameters())));
     }
 
-    private void listAnew() {
-        choices = inboxes.choices(SignedIn.actor());
-        address = list.list(address, choices.columns());
-        cases.show(address.filter().search());
+    private void reload() {
+        choices = inboxService.filterOptions(CurrentUser.actor());
+        location = list.load(location, choices.columns());
+        cases.show(location.filter().search());
         if (staff) {
-            tools.show(address, choices);
+            toolbar.show(location, choices);
         }
     }
 
     private void refresh() {
         if (list.refresh()) { // leave the forms alone: the user may be typing
-            choices = inboxes.choices(SignedIn.actor());
-            address = list.list(address, choices.columns());
+            choices = inboxService.filterOptions(CurrentUser.actor());
+            location = list.load(location, choices.columns());
         }
-        tools.refresh();
+        toolbar.refresh();
     }
 
     private void showTask() {
-        list.follow(address);
-        back.setQueryParameters(address.opening("").query());
+        list.updateLocation(location);
+        back.setQueryParameters(location.withTask("").toQueryParameters());
         detail.removeAll();
-        getElement().getClassList().set("has-task", !address.task().isEmpty());
-        if (!address.task().isEmpty()) {
-            detail.add(panels.panel(address.task(), new OfTask()));
+        getElement().getClassList().set("has-task", !location.task().isEmpty());
+        if (!location.task().isEmpty()) {
+            detail.add(panels.create(location.task(), new TaskPanelListener()));
         }
     }
 
-    private void next() {
-        attempt(() -> inboxes.next(SignedIn.actor(), address.filter(), address.task())
+    private void openNextTask() {
+        tryExecute(() -> inboxService.claimNext(CurrentUser.actor(), location.filter(), location.task())
                 .ifPresentOrElse(
                         this::open,
-                        () -> said.add(new Notice(Notice.Kind.NOTE, t("inbox.next.none"), t("inbox.next.none.text")))));
+                        () -> feedback.add(new MessageBanner(MessageBanner.Kind.NOTE, t("inbox.next.none"), t("inbox.next.none.text")))));
     }
 
-    private void open(Next next) {
-        become(address.opening(next.row().task().id()));
+    private void open(NextResult next) {
+        replaceLocation(location.withTask(next.row().task().id()));
         refresh();
         showTask();
-        Notice why = new Notice(Notice.Kind.NOTE, t("inbox.next.why"), words.why(next));
-        why.setId("inbox-why");
-        detail.addComponentAsFirst(why);
-        focus(why);
+        MessageBanner explanation = new MessageBanner(MessageBanner.Kind.NOTE, t("inbox.next.why"), formatter.explainNext(next));
+        explanation.setId("inbox-why");
+        detail.addComponentAsFirst(explanation);
+        focus(explanation);
     }
 
     /** Moves the keyboard focus here, because the focused element was removed or is far away. */
-    private static void focus(Component on) {
-        on.getElement().setAttribute("tabindex", "-1").callJsFunction("focus");
+    private static void focus(Component component) {
+        component.getElement().setAttribute("tabindex", "-1").callJsFunction("focus");
     }
 
-    private boolean attempt(Runnable act) {
+    private boolean tryExecute(Runnable action) {
         try {
-            act.run();
+            action.run();
             return true;
-        } catch (EngineException refusal) {
-            said.add(refusals.notice(refusal, getLocale()));
+        } catch (EngineException error) {
+            feedback.add(errors.banner(error, getLocale()));
             return false;
         }
     }
 
-    private final class OfTask implements TaskPanel.Listener {
+    private final class TaskPanelListener implements TaskPanel.Listener {
 
         @Override
-        public void changed() {
+        public void onChanged() {
             refresh();
             showTask();
         }
 
         @Override
-        public void finished(Notice notice) {
-            become(address.opening(""));
+        public void onFinished(MessageBanner banner) {
+            replaceLocation(location.withTask(""));
             showTask();
-            said.removeAll();
-            said.add(notice);
-            focus(notice);
-            attempt(() -> {
-                listAnew();
-                if (staff && inboxes.opensNext(SignedIn.actor())) {
-                    next();
+            feedback.removeAll();
+            feedback.add(banner);
+            focus(banner);
+            tryExecute(() -> {
+                reload();
+                if (staff && inboxService.isAutoAdvance(CurrentUser.actor())) {
+                    openNextTask();
                 }
             });
         }
     }
 
-    private final class OfList implements TaskList.Listener {
+    private final class TaskListListener implements InboxTaskList.Listener {
 
         @Override
-        public void selected(Selection selection) {
-            become(address.selecting(selection));
+        public void onSelectionChange(TaskSelection selection) {
+            replaceLocation(location.withSelection(selection));
         }
 
         @Override
-        public void listAnew() {
-            InboxView.this.listAnew();
+        public void onReload() {
+            InboxView.this.reload();
             list.focusFirst();
         }
 
         @Override
-        public void bulk(Bulk.Act act) {
-            BulkDialog dialog = new BulkDialog(inboxes, words, refusals, acted -> {
-                if (acted) {
-                    become(address.selecting(Selection.NONE));
-                    listAnew();
+        public void onBulkAction(BulkTaskOperation.Action action) {
+            BulkActionDialog dialog = new BulkActionDialog(inboxService, formatter, errors, started -> {
+                if (started) {
+                    replaceLocation(location.withSelection(TaskSelection.NONE));
+                    onReload();
                 }
             });
-            said.removeAll();
-            attempt(() -> {
-                dialog.begin(act, address, choices, act == Bulk.Act.REASSIGN ? colleagues() : List.of());
+            feedback.removeAll();
+            tryExecute(() -> {
+                dialog.open(action, location, choices, action == BulkTaskOperation.Action.REASSIGN ? colleagues() : List.of());
                 add(dialog);
             });
         }
 
         /** Returns the candidates for reassignment. The engine checks their eligibility for each task. */
         private List<String> colleagues() {
-            return engine.workplace().duties().chart(SignedIn.actor()).members().stream()
+            return engine.backOffice().organisation().chart(CurrentUser.actor()).members().stream()
                     .filter(member -> member.onDuty() && !Collections.disjoint(member.groups(), choices.departments()))
-                    .map(Duties.Member::personId)
-                    .sorted(Comparator.comparing(words::person))
+                    .map(OrganisationService.Member::personId)
+                    .sorted(Comparator.comparing(formatter::person))
                     .toList();
         }
     }

@@ -8,15 +8,15 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.component.html.Span;
 import com.vaadin.flow.router.RouterLink;
 import java.util.Map;
-import org.chancery.console.access.SignedIn;
+import org.chancery.console.security.CurrentUser;
 import org.chancery.console.cases.CaseView;
 import org.chancery.console.form.CaseForm;
-import org.chancery.console.form.DraftLine;
+import org.chancery.console.form.TaskDraftControl;
 import org.chancery.console.form.FormPanel;
-import org.chancery.console.shell.Notice;
-import org.chancery.engine.Duties;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.OrganisationService;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Tasks;
+import org.chancery.engine.UserTaskService;
 
 /** Shows one task with its subject, assignee and form. Only the assignee can fill in the form. */
 class TaskPanel extends Div {
@@ -25,81 +25,81 @@ class TaskPanel extends Div {
 
     /** Notified when the task changes or is finished. */
     interface Listener {
-        void changed();
+        void onChanged();
 
-        void finished(Notice notice);
+        void onFinished(MessageBanner banner);
     }
 
-    private final transient TaskPanels with;
+    private final transient TaskPanelFactory context;
     private final transient Listener listener;
-    private final Div above = new Div();
-    private transient Duties.Handling handling;
+    private final Div feedback = new Div();
+    private transient OrganisationService.TaskPermissions handling;
 
-    TaskPanel(TaskPanels with, String taskId, Listener listener) {
-        this.with = with;
+    TaskPanel(TaskPanelFactory context, String taskId, Listener listener) {
+        this.context = context;
         this.listener = listener;
         addClassName("task-panel");
         try {
-            show(with.engine.tasks().open(SignedIn.actor(), taskId));
-        } catch (EngineException gone) {
+            show(context.engine.tasks().open(CurrentUser.actor(), taskId));
+        } catch (EngineException unavailable) {
             // Completed by another user, or not available to this one: there is nothing to do.
-            add(with.refusals.notice(gone, getLocale()));
+            add(context.errors.banner(unavailable, getLocale()));
         }
     }
 
-    private void show(Tasks.Detail detail) {
-        Tasks.Task task = detail.task();
-        handling = with.engine.workplace().duties().handling(SignedIn.actor(), task.id());
-        Component handover = with.duties().handover(task.id(), handling, listener::finished);
-        Div work = new Div(above, holding(task), handover, form(detail));
-        Div beside = with.beside(task);
+    private void show(UserTaskService.Detail detail) {
+        UserTaskService.Task task = detail.task();
+        handling = context.engine.backOffice().organisation().taskPermissions(CurrentUser.actor(), task.id());
+        Component handover = context.organisationContext().handoverPanel(task.id(), handling, listener::onFinished);
+        Div work = new Div(feedback, assigneeBar(task), handover, form(detail));
+        Div sidebar = context.sidebar(task);
         work.addClassName("task-work");
-        Div both = new Div(work, beside);
+        Div both = new Div(work, sidebar);
         both.addClassName("task-columns");
-        add(head(task), with.clocks.panel(task), wayTo(beside), both);
+        add(header(task), context.slaPanels.create(task), sidebarLink(sidebar), both);
     }
 
     /** Returns a jump link for layouts in which the case's documents are below a long form. */
-    private NativeButton wayTo(Div beside) {
-        beside.getElement().setAttribute("tabindex", "-1").setAttribute("data-key", "papers");
-        NativeButton way = new NativeButton(
+    private NativeButton sidebarLink(Div sidebar) {
+        sidebar.getElement().setAttribute("tabindex", "-1").setAttribute("data-key", "papers");
+        NativeButton link = new NativeButton(
                 getTranslation("papers.beside"),
-                click -> beside.getElement().executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));
-        way.addClassNames("link", "to-papers");
-        way.setVisible(beside.getComponentCount() > 0);
-        return way;
+                click -> sidebar.getElement().executeJs("this.focus({preventScroll: true}); this.scrollIntoView()"));
+        link.addClassNames("link", "to-papers");
+        link.setVisible(sidebar.getComponentCount() > 0);
+        return link;
     }
 
     /** Shows the task's name and subject. */
-    private Div head(Tasks.Task task) {
+    private Div header(UserTaskService.Task task) {
         RouterLink number = new RouterLink(task.caseNumber(), CaseView.class, task.caseNumber());
         number.addClassName("case-number");
         Paragraph caption = new Paragraph(number);
         caption.addClassName("caption");
         Span about = new Span(task.title());
         about.addClassName("task-subject");
-        Div head = new Div(caption, new H2(name(task)), about);
-        head.addClassName("task-head");
-        return head;
+        Div header = new Div(caption, new H2(name(task)), about);
+        header.addClassName("task-head");
+        return header;
     }
 
-    private String name(Tasks.Task task) {
-        return with.texts.element(task.definitionId(), task.element(), task.name(), getLocale());
+    private String name(UserTaskService.Task task) {
+        return context.texts.elementName(task.definitionId(), task.element(), task.name(), getLocale());
     }
 
-    private Component form(Tasks.Detail detail) {
-        Tasks.Task task = detail.task();
-        Map<String, String> texts = with.texts.of(task.definitionId(), getLocale());
-        if (!handling.holds()) {
+    private Component form(UserTaskService.Detail detail) {
+        UserTaskService.Task task = detail.task();
+        Map<String, String> texts = context.texts.get(task.definitionId(), getLocale());
+        if (!handling.canComplete()) {
             CaseForm form = new CaseForm();
             form.show(detail.form(), detail.values(), texts, true);
             return form;
         }
-        DraftLine draft = new DraftLine(with.engine.workplace().papers(), with.refusals, with.time, detail);
+        TaskDraftControl draft = new TaskDraftControl(context.engine.backOffice().documents(), context.errors, context.time, detail);
         FormPanel form = new FormPanel(
-                with.refusals,
+                context.errors,
                 detail.form(),
-                draft.values(),
+                draft.initialValues(),
                 texts,
                 getTranslation("inbox.task.complete"),
                 values -> complete(task, values));
@@ -109,45 +109,45 @@ class TaskPanel extends Div {
     }
 
     /** Shows the assignee, with a button to claim or release the task. */
-    private Div holding(Tasks.Task task) {
-        Span holder = new Span(with.holder(task, getLocale()));
-        holder.addClassName("task-holder");
-        Div bar = new Div(holder);
+    private Div assigneeBar(UserTaskService.Task task) {
+        Span assignee = new Span(context.assigneeLabel(task, getLocale()));
+        assignee.addClassName("task-holder");
+        Div bar = new Div(assignee);
         bar.addClassName("holding");
         if (task.assignee().isEmpty() && !handling.barred()) {
             NativeButton claim =
-                    button("inbox.task.claim", () -> with.engine.tasks().claim(SignedIn.actor(), task.id()), "primary");
+                    button("inbox.task.claim", () -> context.engine.tasks().claim(CurrentUser.actor(), task.id()), "primary");
             claim.getElement().setAttribute("data-key", "claim");
             bar.add(claim);
-        } else if (handling.holds() && !task.group().isEmpty()) {
+        } else if (handling.canComplete() && !task.group().isEmpty()) {
             bar.add(button(
-                    "inbox.task.release", () -> with.engine.tasks().release(SignedIn.actor(), task.id()), "plain"));
+                    "inbox.task.release", () -> context.engine.tasks().release(CurrentUser.actor(), task.id()), "plain"));
         }
         return bar;
     }
 
-    private NativeButton button(String key, Runnable act, String style) {
+    private NativeButton button(String key, Runnable action, String style) {
         NativeButton button = new NativeButton(getTranslation(key));
         button.addClassNames("action", style);
         button.addClickListener(click -> {
             button.setEnabled(false);
             try {
-                act.run();
-                listener.changed();
-            } catch (EngineException refusal) {
-                above.removeAll();
-                above.add(with.refusals.notice(refusal, getLocale()));
+                action.run();
+                listener.onChanged();
+            } catch (EngineException error) {
+                feedback.removeAll();
+                feedback.add(context.errors.banner(error, getLocale()));
                 button.setEnabled(true);
             }
         });
         return button;
     }
 
-    private void complete(Tasks.Task task, Map<String, Object> values) {
-        with.engine.tasks().complete(SignedIn.actor(), task.id(), values);
+    private void complete(UserTaskService.Task task, Map<String, Object> values) {
+        context.engine.tasks().complete(CurrentUser.actor(), task.id(), values);
         RouterLink follow = new RouterLink(getTranslation("inbox.task.follow"), CaseView.class, task.caseNumber());
-        listener.finished(new Notice(
-                Notice.Kind.DONE,
+        listener.onFinished(new MessageBanner(
+                MessageBanner.Kind.DONE,
                 getTranslation("inbox.task.done"),
                 getTranslation("inbox.task.done.text", name(task)),
                 follow));

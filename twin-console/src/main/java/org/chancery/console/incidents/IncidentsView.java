@@ -11,85 +11,85 @@ import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
 import java.util.Optional;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.batches.Workshop;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardsLeftOut;
-import org.chancery.engine.Operations.Cause;
-import org.chancery.engine.Shards;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.engine.ProcessAdminService.Cause;
+import org.chancery.engine.ShardRegistry;
 
 /** Lists incidents grouped by cause, or shows the cause given in the URL. */
 @Route("incidents")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
-public class IncidentsView extends Screen implements BeforeEnterObserver {
+public class IncidentsView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Workshop workshop;
-    private final Div head = new Div();
+    private final transient ProcessAdminContext context;
+    private final Div header = new Div();
     private final Div content = new Div();
     private transient Runnable refresh = () -> {};
-    private transient Optional<List<Cause>> drawn = Optional.empty();
+    private transient Optional<List<Cause>> rendered = Optional.empty();
 
-    public IncidentsView(Workshop workshop, Shards shards, LiveChanges live) {
+    public IncidentsView(ProcessAdminContext context, ShardRegistry shards, UiChangeBroadcaster live) {
         super("incidents.title");
-        this.workshop = workshop;
+        this.context = context;
         addClassNames("wide", "workshop");
-        add(head, new ShardsLeftOut(shards, live), content);
-        live.refresh(this, () -> refresh.run());
+        add(header, new UnavailableShardsBanner(shards, live), content);
+        live.subscribe(this, () -> refresh.run());
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        head.removeAll();
+        header.removeAll();
         content.removeAll();
-        event.getLocation().getQueryParameters().getSingleParameter("cause").ifPresentOrElse(this::one, this::all);
+        event.getLocation().getQueryParameters().getSingleParameter("cause").ifPresentOrElse(this::showCause, this::showAll);
     }
 
-    private void one(String id) {
-        head.add(Workshop.styled(new Anchor("incidents", t("incidents.title")), "back"));
-        CausePanel panel = new CausePanel(workshop, id);
+    private void showCause(String id) {
+        header.add(ProcessAdminContext.styled(new Anchor("incidents", t("incidents.title")), "back"));
+        IncidentCausePanel panel = new IncidentCausePanel(context, id);
         content.add(panel);
         refresh = panel::refresh;
     }
 
-    private void all() {
-        head.add(new H1(t("incidents.title")), Workshop.styled(new Paragraph(t("incidents.lead")), "lead"));
-        drawn = Optional.empty();
-        refresh = this::list;
-        list();
+    private void showAll() {
+        header.add(new H1(t("incidents.title")), ProcessAdminContext.styled(new Paragraph(t("incidents.lead")), "lead"));
+        rendered = Optional.empty();
+        refresh = this::refreshList;
+        refreshList();
     }
 
-    private void list() {
-        List<Cause> causes = workshop.operations().causes(SignedIn.actor());
-        if (drawn.equals(Optional.of(causes))) {
+    private void refreshList() {
+        List<Cause> causes = context.adminService().causes(CurrentUser.actor());
+        if (rendered.equals(Optional.of(causes))) {
             return;
         }
-        drawn = Optional.of(causes);
+        rendered = Optional.of(causes);
         content.removeAll();
         if (causes.isEmpty()) {
-            content.add(Workshop.styled(new Div(new Paragraph(t("incidents.none"))), "empty"));
+            content.add(ProcessAdminContext.styled(new Div(new Paragraph(t("incidents.none"))), "empty"));
             return;
         }
-        Rows rows = new Rows(
+        DataTable rows = new DataTable(
                 t("incidents.title"),
                 List.of(t("incidents.step"), t("incidents.count"), t("incidents.failure"), t("incidents.last")));
-        causes.forEach(cause -> row(rows, cause));
+        causes.forEach(cause -> addRow(rows, cause));
         content.add(rows);
     }
 
-    private void row(Rows rows, Cause cause) {
+    private void addRow(DataTable rows, Cause cause) {
         Anchor step = new Anchor(
-                Workshop.address("incidents", "cause", cause.id()),
-                workshop.element(cause.definitionId(), cause.element(), getLocale()));
+                ProcessAdminContext.url("incidents", "cause", cause.id()),
+                context.elementName(cause.definitionId(), cause.element(), getLocale()));
         Div failure = new Div(new Div(t("incidents.source." + cause.source())), new Code(cause.failure()));
-        cause.note().ifPresent(note -> failure.add(Workshop.styled(new Paragraph(note.text()), "inset")));
-        rows.row(
-                new Div(step, Workshop.styled(new Div(workshop.service(cause.service(), getLocale())), "muted")),
-                Workshop.styled(text(t("batch.number", cause.count())), "stuck-count"),
+        cause.note().ifPresent(note -> failure.add(ProcessAdminContext.styled(new Paragraph(note.text()), "inset")));
+        rows.addRow(
+                new Div(step, ProcessAdminContext.styled(new Div(context.serviceTitle(cause.service(), getLocale())), "muted")),
+                ProcessAdminContext.styled(text(t("batch.number", cause.count())), "stuck-count"),
                 failure,
-                text(workshop.time().minute(cause.last(), getLocale())));
+                text(context.time().dateTime(cause.last(), getLocale())));
     }
 }

@@ -17,46 +17,46 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.batches.Workshop;
-import org.chancery.console.cases.OperatorActs;
-import org.chancery.console.diagram.Diagram;
-import org.chancery.console.shell.Facts;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.engine.Cases;
-import org.chancery.engine.Operations.Course;
-import org.chancery.engine.Operations.Incident;
-import org.chancery.engine.Operations.Source;
-import org.chancery.engine.Operations.Variable;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.cases.InterventionHistory;
+import org.chancery.console.diagram.BpmnViewer;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.ProcessAdminService.ExecutionState;
+import org.chancery.engine.ProcessAdminService.Incident;
+import org.chancery.engine.ProcessAdminService.Source;
+import org.chancery.engine.ProcessAdminService.Variable;
 
 /** Lets an operator modify the case given in the URL. An open form retains the state that it was opened with. */
 @Route("intervene")
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
-public class InterventionView extends Screen implements BeforeEnterObserver {
+public class InterventionView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    private record Shown(Course course, List<Cases.Step> steps) {}
+    private record ViewState(ExecutionState caseState, List<CaseService.Step> steps) {}
 
-    private final transient Workshop workshop;
-    private final Div head = new Div();
-    private final Div told = new Div();
-    private final Diagram diagram = new Diagram();
-    private final Div standing = new Div();
-    private final Div acting = new Div();
+    private final transient ProcessAdminContext context;
+    private final Div header = new Div();
+    private final Div feedback = new Div();
+    private final BpmnViewer diagram = new BpmnViewer();
+    private final Div status = new Div();
+    private final Div formArea = new Div();
     private final Div below = new Div();
-    private transient Optional<Shown> shown = Optional.empty();
+    private transient Optional<ViewState> shown = Optional.empty();
     private String number = "";
 
-    public InterventionView(Workshop workshop, LiveChanges live) {
+    public InterventionView(ProcessAdminContext context, UiChangeBroadcaster live) {
         super("intervene.title");
-        this.workshop = workshop;
+        this.context = context;
         addClassNames("wide", "workshop");
-        add(head, told, Workshop.styled(new Div(diagram), "diagram-place"), standing, acting, below);
-        live.refresh(this, this::show);
+        add(header, feedback, ProcessAdminContext.styled(new Div(diagram), "diagram-place"), status, formArea, below);
+        live.subscribe(this, this::refresh);
     }
 
     @Override
@@ -66,106 +66,106 @@ public class InterventionView extends Screen implements BeforeEnterObserver {
                 .getSingleParameter("case")
                 .orElse("");
         shown = Optional.empty();
-        List.of(head, told, acting).forEach(Div::removeAll);
-        head.add(
-                Workshop.styled(new Anchor("case/" + number, t("intervene.back")), "back"),
-                Workshop.styled(new Paragraph(number), "caption", "case-number"),
+        List.of(header, feedback, formArea).forEach(Div::removeAll);
+        header.add(
+                ProcessAdminContext.styled(new Anchor("case/" + number, t("intervene.back")), "back"),
+                ProcessAdminContext.styled(new Paragraph(number), "caption", "case-number"),
                 new H1(t("intervene.title")));
-        show();
+        refresh();
     }
 
-    private void show() {
-        Shown now = new Shown(
-                workshop.operations().course(SignedIn.actor(), number),
-                workshop.engine().cases().trail(SignedIn.actor(), number));
+    private void refresh() {
+        ViewState now = new ViewState(
+                context.adminService().executionState(CurrentUser.actor(), number),
+                context.engine().cases().auditTrail(CurrentUser.actor(), number));
         if (shown.equals(Optional.of(now))) {
             return;
         }
         shown = Optional.of(now);
-        Course course = now.course();
-        CaseActs acts = new CaseActs(workshop, number, course, acting, this::done);
-        Cases.View view = workshop.engine().cases().view(SignedIn.actor(), number);
+        ExecutionState caseState = now.caseState();
+        InterventionForms forms = new InterventionForms(context, number, caseState, formArea, this::onActionDone);
+        CaseService.View view = context.engine().cases().view(CurrentUser.actor(), number);
         diagram.show(
-                workshop.engine().models().diagram(course.definitionId()),
+                context.engine().models().diagram(caseState.definitionId()),
                 t("case.diagram"),
-                workshop.texts().of(course.definitionId(), getLocale()),
+                context.texts().get(caseState.definitionId(), getLocale()),
                 view.tokens(),
                 view.passed(),
                 view.incidents().keySet());
-        standing(course, acts);
+        showStatus(caseState, forms);
         below.removeAll();
-        if (!course.variables().isEmpty()) {
-            below.add(new H2(t("intervene.variables")), variables(course, acts));
+        if (!caseState.variables().isEmpty()) {
+            below.add(new H2(t("intervene.variables")), variables(caseState, forms));
         }
         below.add(
                 new H2(t("intervene.history")),
-                new OperatorActs(
+                new InterventionHistory(
                         number,
-                        course.definitionId(),
+                        caseState.definitionId(),
                         now.steps(),
-                        workshop.texts(),
-                        workshop.time(),
-                        workshop.people()));
+                        context.texts(),
+                        context.time(),
+                        context.people()));
     }
 
-    private void done() {
-        told.removeAll();
-        told.add(new Notice(Notice.Kind.DONE, t("act.done"), t("intervene.done")));
-        show();
+    private void onActionDone() {
+        feedback.removeAll();
+        feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("act.done"), t("intervene.done")));
+        refresh();
     }
 
-    private void standing(Course course, CaseActs acts) {
-        String state = course.ended() ? "ended" : course.suspended() ? "suspended" : "running";
-        Facts facts = new Facts()
-                .fact(t("batch.state"), Workshop.styled(text(t("intervene.state." + state)), "tag"))
-                .fact(t("batch.version"), String.valueOf(course.version()));
-        standing.removeAll();
-        standing.add(facts);
-        if (course.ended()) {
+    private void showStatus(ExecutionState caseState, InterventionForms forms) {
+        String state = caseState.ended() ? "ended" : caseState.suspended() ? "suspended" : "running";
+        KeyValueList details = new KeyValueList()
+                .addItem(t("batch.state"), ProcessAdminContext.styled(text(t("intervene.state." + state)), "tag"))
+                .addItem(t("batch.version"), String.valueOf(caseState.version()));
+        status.removeAll();
+        status.add(details);
+        if (caseState.ended()) {
             return;
         }
-        facts.fact(t("intervene.current-steps"), acts.names(course.tokens()));
-        for (Incident incident : course.incidents()) {
+        details.addItem(t("intervene.current-steps"), forms.names(caseState.tokens()));
+        for (Incident incident : caseState.incidents()) {
             Component retry = incident.source() == Source.MESSAGE
                     ? text(t("incidents.by-itself"))
-                    : Workshop.action(t("act.retry"), () -> acts.retry(incident));
-            standing.add(new Notice(
-                    Notice.Kind.PROBLEM, t("incidents.at", acts.names(List.of(incident.element()))), "", retry));
+                    : ProcessAdminContext.actionButton(t("act.retry"), () -> forms.retry(incident));
+            status.add(new MessageBanner(
+                    MessageBanner.Kind.PROBLEM, t("incidents.at", forms.names(List.of(incident.element()))), "", retry));
         }
-        Div buttons = Workshop.styled(new Div(), "links", "acts");
-        if (!course.suspended()) {
+        Div buttons = ProcessAdminContext.styled(new Div(), "links", "acts");
+        if (!caseState.suspended()) {
             buttons.add(
-                    Workshop.action(t("intervene.move"), acts::move),
-                    Workshop.action(t("intervene.restart"), acts::restart));
+                    ProcessAdminContext.actionButton(t("intervene.move"), forms::move),
+                    ProcessAdminContext.actionButton(t("intervene.restart"), forms::restart));
         }
-        buttons.add(Workshop.action(t(course.suspended() ? "intervene.resume" : "intervene.suspend"), acts::suspend));
-        standing.add(buttons);
+        buttons.add(ProcessAdminContext.actionButton(t(caseState.suspended() ? "intervene.resume" : "intervene.suspend"), forms::toggleSuspension));
+        status.add(buttons);
     }
 
     /** Lists the variables, editable ones first. */
-    private Component variables(Course course, CaseActs acts) {
-        Map<Boolean, List<Variable>> locked = course.variables().stream()
+    private Component variables(ExecutionState caseState, InterventionForms forms) {
+        Map<Boolean, List<Variable>> locked = caseState.variables().stream()
                 .collect(Collectors.partitioningBy(variable -> variable.lock().isPresent()));
         Div all = new Div(
                 locked.get(false).isEmpty()
                         ? new Paragraph(t("intervene.variables.none"))
-                        : rows(t("intervene.variables"), locked.get(false), acts));
+                        : variableTable(t("intervene.variables"), locked.get(false), forms));
         String others = t("intervene.locked", locked.get(true).size());
-        all.add(new NativeDetails(others, rows(others, locked.get(true), acts)));
+        all.add(new NativeDetails(others, variableTable(others, locked.get(true), forms)));
         return all;
     }
 
-    private Rows rows(String caption, List<Variable> variables, CaseActs acts) {
-        Rows rows = new Rows(caption, List.of(t("intervene.name"), t("intervene.value"), t("act.column")));
+    private DataTable variableTable(String caption, List<Variable> variables, InterventionForms forms) {
+        DataTable rows = new DataTable(caption, List.of(t("intervene.name"), t("intervene.value"), t("act.column")));
         for (Variable variable : variables) {
-            NativeButton edit = new NativeButton(t("intervene.correct"), click -> acts.edit(variable));
+            NativeButton edit = new NativeButton(t("intervene.correct"), click -> forms.edit(variable));
             edit.setAriaLabel(t("intervene.correct.of", variable.name()));
-            rows.row(
+            rows.addRow(
                     new Code(variable.name()),
                     new Code(variable.value().isEmpty() ? "–" : variable.value()),
                     variable.lock()
-                            .<Component>map(lock -> Workshop.styled(text(t("intervene.lock." + lock)), "muted"))
-                            .orElse(Workshop.styled(edit, "link")));
+                            .<Component>map(lock -> ProcessAdminContext.styled(text(t("intervene.lock." + lock)), "muted"))
+                            .orElse(ProcessAdminContext.styled(edit, "link")));
         }
         return rows;
     }

@@ -17,22 +17,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.chancery.console.shell.Facts;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.ModelTexts;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardAddress;
-import org.chancery.console.shell.ShardChoice;
-import org.chancery.console.shell.TermNames;
-import org.chancery.engine.Availability;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ShardUrls;
+import org.chancery.console.shell.ShardSelector;
+import org.chancery.console.shell.TermNameResolver;
+import org.chancery.engine.EngineAvailability;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Models;
-import org.chancery.engine.Shards;
+import org.chancery.engine.ModelService;
+import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerStatus;
 import tools.jackson.databind.JsonNode;
@@ -40,23 +40,23 @@ import tools.jackson.databind.JsonNode;
 /** Shows the voters, tree head, checkpoint and entries. The shard and the list position are in the URL. */
 @Route("ledger")
 @PermitAll
-public class LedgerView extends Screen implements BeforeEnterObserver {
+public class LedgerView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Shards shards;
-    private final transient ModelTexts texts;
-    private final transient OfficeTime time;
-    private final Div choice = new Div();
+    private final transient ShardRegistry shards;
+    private final transient ModelTextCache texts;
+    private final transient DateTimeFormats time;
+    private final Div shardSelector = new Div();
     private final Div status = new Div();
     private final Div entries = new Div();
-    private transient ShardAddress address;
+    private transient ShardUrls shard;
     private transient Engine engine;
     private transient Ledger ledger;
-    private EntryList list;
+    private LedgerEntryList list;
     private long before = Long.MAX_VALUE;
 
-    public LedgerView(Shards shards, ModelTexts texts, OfficeTime time, LiveChanges live) {
+    public LedgerView(ShardRegistry shards, ModelTextCache texts, DateTimeFormats time, UiChangeBroadcaster live) {
         super("ledger.title");
         this.shards = shards;
         this.texts = texts;
@@ -64,17 +64,17 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
         addClassName("wide");
         Paragraph lead = new Paragraph(t("ledger.lead"));
         lead.addClassName("lead");
-        add(new H1(t("ledger.title")), lead, choice, status, entries);
-        live.refresh(this, this::refresh);
+        add(new H1(t("ledger.title")), lead, shardSelector, status, entries);
+        live.subscribe(this, this::refresh);
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        address = ShardAddress.in(event.getLocation());
-        engine = shards.engine(address.shard());
+        shard = ShardUrls.from(event.getLocation());
+        engine = shards.engine(shard.shard());
         ledger = engine.ledger();
-        choice.removeAll();
-        choice.add(new ShardChoice(LedgerView.class, shards, address));
+        shardSelector.removeAll();
+        shardSelector.add(new ShardSelector(LedgerView.class, shards, shard));
         before = event.getLocation()
                 .getQueryParameters()
                 .getSingleParameter("before")
@@ -88,43 +88,43 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
     private void refresh() {
         showStatus();
         if (before == Long.MAX_VALUE) {
-            list.newest(); // only the first page is updated live
+            list.prependNewEntries(); // only the first page is updated live
         }
     }
 
     private void showStatus() {
-        LedgerStatus now = ledger.status();
+        LedgerStatus ledgerStatus = ledger.status();
         status.removeAll();
-        if (engine.availability() == Availability.DIVERGED) {
-            status.add(new Notice(Notice.Kind.PROBLEM, t("ledger.diverged.title"), t("ledger.diverged")));
-        } else if (!now.quorum()) {
-            status.add(new Notice(Notice.Kind.PROBLEM, t("ledger.noquorum.title"), t("ledger.noquorum")));
-        } else if (engine.availability() == Availability.NO_PERSON_KEYS) {
-            status.add(new Notice(Notice.Kind.PROBLEM, t("ledger.nokeys.title"), t("ledger.nokeys")));
+        if (engine.availability() == EngineAvailability.DIVERGED) {
+            status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.diverged.title"), t("ledger.diverged")));
+        } else if (!ledgerStatus.quorum()) {
+            status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.noquorum.title"), t("ledger.noquorum")));
+        } else if (engine.availability() == EngineAvailability.NO_PERSON_KEYS) {
+            status.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("ledger.nokeys.title"), t("ledger.nokeys")));
         }
-        Facts facts =
-                new Facts().fact(t("ledger.height"), String.valueOf(now.head().size()));
-        facts.addClassName("across");
-        facts.fact(t("ledger.origin"), now.origin()).fact(t("ledger.term"), String.valueOf(now.term()));
-        facts.fact(t("ledger.root"), hash(now.head()));
-        status.add(facts);
-        if (now.singleMachine()) {
+        KeyValueList details =
+                new KeyValueList().addItem(t("ledger.height"), String.valueOf(ledgerStatus.head().size()));
+        details.addClassName("across");
+        details.addItem(t("ledger.origin"), ledgerStatus.origin()).addItem(t("ledger.term"), String.valueOf(ledgerStatus.term()));
+        details.addItem(t("ledger.root"), shortHash(ledgerStatus.head()));
+        status.add(details);
+        if (ledgerStatus.singleMachine()) {
             Paragraph machine = new Paragraph(t("ledger.onemachine"));
             machine.addClassName("inset");
             status.add(machine);
         }
         status.add(
                 new H2(t("ledger.voters")),
-                voters(now),
-                new WitnessList(ledger.witnesses(), address, time, findings()),
-                checkpoint(ledger.published()));
+                voterTable(ledgerStatus),
+                new LedgerWitnessList(ledger.witnesses(), shard, time, findingRenderer()),
+                checkpointSection(ledger.publishedCheckpoint()));
     }
 
-    private FindingItems findings() {
+    private ConformanceFindingRenderer findingRenderer() {
         Map<String, String> definitions = definitions();
-        return new FindingItems(
-                engine.seals()::told,
-                (process, version) -> new TermNames(
+        return new ConformanceFindingRenderer(
+                engine.certifications()::describe,
+                (process, version) -> new TermNameResolver(
                         definitions.getOrDefault(process + ' ' + version, ""),
                         texts,
                         time,
@@ -134,8 +134,8 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
                 this::getTranslation);
     }
 
-    private Rows voters(LedgerStatus now) {
-        Rows rows = new Rows(
+    private DataTable voterTable(LedgerStatus ledgerStatus) {
+        DataTable rows = new DataTable(
                 t("ledger.voters"),
                 List.of(
                         t("ledger.voter"),
@@ -144,31 +144,31 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
                         t("ledger.height"),
                         t("ledger.root"),
                         t("ledger.address")));
-        for (LedgerStatus.Peer peer : now.peers()) {
+        for (LedgerStatus.Peer peer : ledgerStatus.peers()) {
             Span role = text(t("peer." + peer.role()));
             role.addClassNames("tag", "peer-" + peer.role().name().toLowerCase(Locale.ROOT));
-            rows.row(
+            rows.addRow(
                     text(peer.id()),
                     role,
-                    text(peer.trouble().orElseGet(() -> t("peer.kind." + peer.kind()))),
+                    text(peer.failure().orElseGet(() -> t("peer.kind." + peer.kind()))),
                     text(peer.head().map(head -> String.valueOf(head.size())).orElse("–")),
-                    peer.head().map(LedgerView::hash).orElseGet(() -> new Code("–")),
+                    peer.head().map(LedgerView::shortHash).orElseGet(() -> new Code("–")),
                     new Code(peer.address()));
         }
         return rows;
     }
 
-    private Div checkpoint(Checkpoint checkpoint) {
+    private Div checkpointSection(Checkpoint checkpoint) {
         Pre note = new Pre(checkpoint.note());
         note.addClassName("note");
         note.getElement().setAttribute("tabindex", "0");
         Paragraph at = new Paragraph(t(
                 "ledger.checkpoint.at",
                 String.valueOf(checkpoint.head().size()),
-                time.second(checkpoint.signedAt(), getLocale())));
-        Anchor raw = new Anchor(address.logFile("checkpoint"), t("ledger.checkpoint.raw"));
+                time.dateTimeWithSeconds(checkpoint.signedAt(), getLocale())));
+        Anchor raw = new Anchor(shard.logFileUrl("checkpoint"), t("ledger.checkpoint.raw"));
         raw.setRouterIgnore(true);
-        Anchor key = new Anchor(address.logFile("log.vkey"), t("ledger.key.raw"));
+        Anchor key = new Anchor(shard.logFileUrl("log.vkey"), t("ledger.key.raw"));
         key.setRouterIgnore(true);
         Div links = new Div(raw, key);
         links.addClassName("links");
@@ -177,7 +177,7 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
 
     private void showEntries() {
         entries.removeAll();
-        list = new EntryList(ledger, address, time, names(), before);
+        list = new LedgerEntryList(ledger, shard, time, elementNames(), before);
         entries.add(new H2(t("ledger.entries")), list);
     }
 
@@ -185,26 +185,26 @@ public class LedgerView extends Screen implements BeforeEnterObserver {
     private Map<String, String> definitions() {
         return engine.models().versions().stream()
                 .collect(Collectors.toMap(
-                        version -> version.key() + ' ' + version.version(), Models.Version::definitionId, (a, b) -> a));
+                        version -> version.key() + ' ' + version.version(), ModelService.Version::definitionId, (a, b) -> a));
     }
 
     /** Resolves element names if the entry identifies their deployed process. */
-    private BiFunction<JsonNode, JsonNode, String> names() {
+    private BiFunction<JsonNode, JsonNode, String> elementNames() {
         Map<String, String> definitions = definitions();
         return (record, transition) -> {
             String element = transition.path("element").asString("");
-            JsonNode said = transition.has("process") ? transition : record; // values shared by all transitions are stored on the record
-            String definition = definitions.get(said.path("process").asString("")
+            JsonNode source = transition.has("process") ? transition : record; // values shared by all transitions are stored on the record
+            String definition = definitions.get(source.path("process").asString("")
                     + ' '
-                    + said.path("version").asString(""));
+                    + source.path("version").asString(""));
             return definition == null || element.isEmpty()
                     ? element
-                    : texts.element(definition, element, "", getLocale());
+                    : texts.elementName(definition, element, "", getLocale());
         };
     }
 
     /** Shortens the root hash for visual comparison; the tooltip has the full hash. */
-    static Code hash(Head head) {
+    static Code shortHash(TreeHead head) {
         String hex = head.root().hex();
         Code code = new Code(hex.substring(0, 16) + "…");
         code.setTitle(hex);

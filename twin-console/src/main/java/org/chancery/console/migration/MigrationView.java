@@ -19,55 +19,55 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.batches.BatchOrder;
-import org.chancery.console.batches.Workshop;
-import org.chancery.console.diagram.Diagram;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.Screen;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.batches.BatchLauncher;
+import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.diagram.BpmnViewer;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Operations.Mapping;
-import org.chancery.engine.Operations.Request;
+import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ProcessAdminService.Request;
 
 /** A wizard that migrates one version's cases to a newer version. Both versions and the mapping are in the URL. */
 @Route(MigrationView.ROUTE)
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
-public class MigrationView extends Screen implements BeforeEnterObserver {
+public class MigrationView extends AbstractConsoleView implements BeforeEnterObserver {
 
     static final String ROUTE = "versions/migration";
 
     private static final long serialVersionUID = 1;
 
-    private final transient Workshop workshop;
+    private final transient ProcessAdminContext context;
     private final H1 title = new H1();
     private final Div target = new Div();
-    private final Diagram before = new Diagram();
-    private final Diagram after = new Diagram();
+    private final BpmnViewer before = new BpmnViewer();
+    private final BpmnViewer after = new BpmnViewer();
     private final H3 beforeName = new H3();
     private final H3 afterName = new H3();
     private final Div mapping = new Div();
-    private final Div verdict = new Div();
-    private final Div acting = new Div();
+    private final Div preview = new Div();
+    private final Div formArea = new Div();
 
-    public MigrationView(Workshop workshop) {
+    public MigrationView(ProcessAdminContext context) {
         super("migration.title");
-        this.workshop = workshop;
+        this.context = context;
         addClassNames("wide", "workshop");
         add(
-                Workshop.styled(new Anchor("versions", t("versions.title")), "back"),
+                ProcessAdminContext.styled(new Anchor("versions", t("versions.title")), "back"),
                 title,
                 new H2(t("migration.step.versions")),
                 target,
-                Workshop.styled(new Div(new Div(beforeName, before), new Div(afterName, after)), "side-by-side"),
+                ProcessAdminContext.styled(new Div(new Div(beforeName, before), new Div(afterName, after)), "side-by-side"),
                 new H2(t("migration.step.mapping")),
                 new Paragraph(t("migration.mapping.text")),
                 mapping,
                 new H2(t("migration.step.preview")),
-                verdict,
-                acting);
+                preview,
+                formArea);
     }
 
-    static QueryParameters address(Request request) {
+    static QueryParameters toQueryParameters(Request request) {
         Map<String, List<String>> parameters = new LinkedHashMap<>();
         parameters.put("service", List.of(request.subject()));
         parameters.put("from", List.of(String.valueOf(request.from())));
@@ -79,21 +79,21 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
         return new QueryParameters(parameters);
     }
 
-    private static Request request(QueryParameters address) {
-        Map<String, String> renamed = new HashMap<>();
-        address.getParameters("map").stream()
+    private static Request parseRequest(QueryParameters parameters) {
+        Map<String, String> overrides = new HashMap<>();
+        parameters.getParameters("map").stream()
                 .map(pair -> pair.split(":"))
                 .filter(pair -> pair.length == 2)
-                .forEach(pair -> renamed.put(pair[0], pair[1]));
+                .forEach(pair -> overrides.put(pair[0], pair[1]));
         return Request.migration(
-                address.getSingleParameter("service").orElse(""),
-                number(address, "from"),
-                number(address, "to"),
-                renamed);
+                parameters.getSingleParameter("service").orElse(""),
+                parseNumber(parameters, "from"),
+                parseNumber(parameters, "to"),
+                overrides);
     }
 
-    private static int number(QueryParameters address, String name) {
-        return address.getSingleParameter(name)
+    private static int parseNumber(QueryParameters parameters, String name) {
+        return parameters.getSingleParameter(name)
                 .filter(text -> text.matches("\\d{1,9}"))
                 .map(Integer::valueOf)
                 .orElse(0);
@@ -101,9 +101,9 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        Request request = request(event.getLocation().getQueryParameters());
+        Request request = parseRequest(event.getLocation().getQueryParameters());
         Map<Integer, String> versions = new TreeMap<>();
-        workshop.engine().models().versions().stream()
+        context.engine().models().versions().stream()
                 .filter(version -> version.key().equals(request.subject()))
                 .forEach(version -> versions.put(version.version(), version.definitionId()));
         if (!versions.containsKey(request.from()) || !versions.containsKey(request.to())) {
@@ -111,18 +111,18 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
         }
         String from = versions.get(request.from());
         String to = versions.get(request.to());
-        List<Mapping> mappings = workshop.operations().mappings(SignedIn.actor(), request);
+        List<Mapping> mappings = context.adminService().mappings(CurrentUser.actor(), request);
         List<String> blocked = mappings.stream()
                 .filter(one -> one.obstacle().isPresent())
                 .map(Mapping::element)
                 .toList();
-        List.of(target, mapping, verdict, acting).forEach(Div::removeAll);
-        title.setText(t("migration.of", workshop.service(request.subject(), getLocale())));
-        target.add(versionChoice(request, versions.keySet()));
+        List.of(target, mapping, preview, formArea).forEach(Div::removeAll);
+        title.setText(t("migration.of", context.serviceTitle(request.subject(), getLocale())));
+        target.add(versionSelect(request, versions.keySet()));
         beforeName.setText(t("migration.from", request.from()));
         afterName.setText(t("migration.to", request.to()));
-        draw(before, from, beforeName, mappings.stream().map(Mapping::element).toList(), blocked);
-        draw(
+        showDiagram(before, from, beforeName, mappings.stream().map(Mapping::element).toList(), blocked);
+        showDiagram(
                 after,
                 to,
                 afterName,
@@ -130,41 +130,41 @@ public class MigrationView extends Screen implements BeforeEnterObserver {
                 List.of());
         mapping.add(
                 mappings.isEmpty()
-                        ? Workshop.styled(new Div(new Paragraph(t("migration.no-cases"))), "empty")
-                        : new MappingRows(workshop, request, from, to, mappings));
-        verdict.add(
+                        ? ProcessAdminContext.styled(new Div(new Paragraph(t("migration.no-cases"))), "empty")
+                        : new MigrationMappingTable(context, request, from, to, mappings));
+        preview.add(
                 blocked.isEmpty()
-                        ? Workshop.styled(
-                                Workshop.action(
+                        ? ProcessAdminContext.styled(
+                                ProcessAdminContext.actionButton(
                                         t("migration.preview"),
-                                        () -> new BatchOrder(workshop, acting).open(request, request.subject(), from)),
+                                        () -> new BatchLauncher(context, formArea).open(request, request.subject(), from)),
                                 "primary")
-                        : new Notice(
-                                Notice.Kind.PROBLEM,
+                        : new MessageBanner(
+                                MessageBanner.Kind.PROBLEM,
                                 t("migration.blocked"),
                                 t("migration.blocked.text", blocked.size())));
     }
 
-    private Div versionChoice(Request request, Set<Integer> versions) {
+    private Div versionSelect(Request request, Set<Integer> versions) {
         Map<String, String> newer = new LinkedHashMap<>();
         versions.stream()
                 .filter(version -> version > request.from())
                 .forEach(version -> newer.put(String.valueOf(version), t("migration.version", version)));
         NativeLabel label = new NativeLabel(t("migration.target"));
         label.setFor("migration-target");
-        Pick pick = new Pick(
+        MigrationSelect select = new MigrationSelect(
                 "migration-target",
                 newer,
                 String.valueOf(request.to()),
                 to -> Request.migration(request.subject(), request.from(), Integer.parseInt(to), Map.of()));
-        return Workshop.styled(new Div(label, pick), "ground-field");
+        return ProcessAdminContext.styled(new Div(label, select), "ground-field");
     }
 
-    private void draw(Diagram diagram, String definitionId, H3 name, List<String> tokens, List<String> blocked) {
+    private void showDiagram(BpmnViewer diagram, String definitionId, H3 name, List<String> tokens, List<String> blocked) {
         diagram.show(
-                workshop.engine().models().diagram(definitionId),
+                context.engine().models().diagram(definitionId),
                 name.getText(),
-                workshop.texts().of(definitionId, getLocale()),
+                context.texts().get(definitionId, getLocale()),
                 tokens,
                 List.of(),
                 blocked);

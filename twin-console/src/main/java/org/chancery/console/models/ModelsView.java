@@ -17,35 +17,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.chancery.console.access.People;
-import org.chancery.console.diagram.Diagram;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.diagram.BpmnViewer;
 import org.chancery.console.documentation.DocumentationLinks;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.ModelTexts;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.engine.Edition;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Models;
+import org.chancery.engine.ModelService;
 
 /** Lists all deployed versions and shows the diagram of the one selected in the URL. */
 @Route("models")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR"})
-public class ModelsView extends Screen implements BeforeEnterObserver {
+public class ModelsView extends AbstractConsoleView implements BeforeEnterObserver {
 
     private static final long serialVersionUID = 1;
-    private static final int HASH_SHOWN = 16;
+    private static final int SHORT_HASH_LENGTH = 16;
 
     private final transient Engine engine;
-    private final transient ModelTexts texts;
-    private final transient OfficeTime time;
-    private final transient People people;
+    private final transient ModelTextCache texts;
+    private final transient DateTimeFormats time;
+    private final transient DisplayNameResolver people;
     private final Div versions = new Div();
-    private final Div drawing = new Div();
-    private String chosen = "";
+    private final Div diagramArea = new Div();
+    private String selectedId = "";
 
-    public ModelsView(Engine engine, ModelTexts texts, OfficeTime time, People people, LiveChanges live) {
+    public ModelsView(Engine engine, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people, UiChangeBroadcaster live) {
         super("models.title");
         this.engine = engine;
         this.texts = texts;
@@ -59,28 +59,28 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
                 lead,
                 new Paragraph(new Anchor("workbench", t("models.change"))),
                 versions,
-                drawing);
-        live.refresh(this, this::showVersions);
+                diagramArea);
+        live.subscribe(this, this::showVersions);
     }
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        chosen = event.getLocation()
+        selectedId = event.getLocation()
                 .getQueryParameters()
                 .getSingleParameter("version")
                 .orElse("");
         showVersions();
-        showDrawing();
+        showDiagram();
     }
 
     private void showVersions() {
         versions.removeAll();
-        List<Models.Version> all = engine.models().versions();
+        List<ModelService.Version> all = engine.models().versions();
         if (all.isEmpty()) {
             versions.add(new Paragraph(t("models.none")));
             return;
         }
-        Rows rows = new Rows(
+        DataTable rows = new DataTable(
                 t("models.versions"),
                 List.of(
                         t("models.process"),
@@ -91,57 +91,57 @@ public class ModelsView extends Screen implements BeforeEnterObserver {
                         t("models.hash"),
                         t("documentation.column")));
         Set<String> newest = new HashSet<>();
-        for (Models.Version version : all) {
-            rows.row(
+        for (ModelService.Version version : all) {
+            rows.addRow(
                     link(version),
                     text(String.valueOf(version.version())),
                     text(t(newest.add(version.key()) ? "models.inforce" : "models.earlier")),
-                    text(time.minute(version.deployedAt(), getLocale())),
-                    text(by(version)),
-                    hash(version.sha256()),
-                    new DocumentationLinks(new Edition.Deployed(version.key(), version.version())));
+                    text(time.dateTime(version.deployedAt(), getLocale())),
+                    text(deployerName(version)),
+                    shortHash(version.sha256()),
+                    new DocumentationLinks(new ModelRevisionRef.DeployedVersion(version.key(), version.version())));
         }
         versions.add(rows);
     }
 
-    private RouterLink link(Models.Version version) {
+    private RouterLink link(ModelService.Version version) {
         RouterLink link = new RouterLink(title(version), ModelsView.class);
         link.setQueryParameters(QueryParameters.simple(Map.of("version", version.definitionId())));
         return link;
     }
 
-    private String title(Models.Version version) {
-        return texts.of(version.definitionId(), getLocale()).getOrDefault("title", version.key());
+    private String title(ModelService.Version version) {
+        return texts.get(version.definitionId(), getLocale()).getOrDefault("title", version.key());
     }
 
-    private String by(Models.Version version) {
+    private String deployerName(ModelService.Version version) {
         return version.deployedBy().isEmpty()
                 ? t("person.engine")
                 : people.name(version.deployedBy(), getLocale()).orElseGet(() -> t("person.unnamed"));
     }
 
-    private static Code hash(String sha256) {
-        Code code = new Code(sha256.substring(0, Math.min(HASH_SHOWN, sha256.length())) + "…");
+    private static Code shortHash(String sha256) {
+        Code code = new Code(sha256.substring(0, Math.min(SHORT_HASH_LENGTH, sha256.length())) + "…");
         code.setTitle(sha256);
         code.addClassName("hash");
         return code;
     }
 
-    private void showDrawing() {
-        drawing.removeAll();
-        List<Models.Version> all = engine.models().versions();
-        Optional<Models.Version> shown = all.stream()
-                .filter(version -> version.definitionId().equals(chosen))
+    private void showDiagram() {
+        diagramArea.removeAll();
+        List<ModelService.Version> all = engine.models().versions();
+        Optional<ModelService.Version> shown = all.stream()
+                .filter(version -> version.definitionId().equals(selectedId))
                 .findFirst()
                 .or(() -> all.stream().findFirst());
         shown.ifPresent(version -> {
-            Diagram diagram = new Diagram();
+            BpmnViewer diagram = new BpmnViewer();
             String name = t("models.drawing", title(version), String.valueOf(version.version()));
-            drawing.add(new H2(name), diagram);
+            diagramArea.add(new H2(name), diagram);
             diagram.show(
                     engine.models().diagram(version.definitionId()),
                     name,
-                    texts.of(version.definitionId(), getLocale()),
+                    texts.get(version.definitionId(), getLocale()),
                     List.of(),
                     List.of(),
                     List.of());

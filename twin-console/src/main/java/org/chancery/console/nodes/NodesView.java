@@ -14,81 +14,81 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.chancery.console.access.People;
-import org.chancery.console.access.Reassurance;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.OfficeTime;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.PasswordReauthenticator;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Nodes;
+import org.chancery.engine.ClusterNodeService;
 import org.chancery.ledger.LedgerStatus;
 import org.chancery.ledger.LedgerStatus.Peer;
 import org.chancery.ledger.NodeRole;
-import org.chancery.ledger.Roster;
+import org.chancery.ledger.ClusterMembership;
 
 /** Shows the cluster's nodes with their roles and log sizes, and the membership changes. */
 @Route("nodes")
 @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
-public class NodesView extends Screen {
+public class NodesView extends AbstractConsoleView {
 
     private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
-    private final transient Shared shared;
+    private final transient Context context;
     private final Div table = new Div();
-    private final Div orders = new Div();
+    private final Div changes = new Div();
 
     /** Dependencies shared by this view's components. */
-    record Shared(Nodes nodes, Reassurance reassurance, Refusals refusals, People people, OfficeTime time) {}
+    record Context(ClusterNodeService nodes, PasswordReauthenticator reauthenticator, ErrorMessages errors, DisplayNameResolver people, DateTimeFormats time) {}
 
     public NodesView(
             Engine engine,
-            Reassurance reassurance,
-            Refusals refusals,
-            People people,
-            OfficeTime time,
-            LiveChanges live) {
+            PasswordReauthenticator reauthenticator,
+            ErrorMessages errors,
+            DisplayNameResolver people,
+            DateTimeFormats time,
+            UiChangeBroadcaster live) {
         super("nodes.title");
         this.engine = engine;
-        this.shared = new Shared(engine.nodes(), reassurance, refusals, people, time);
+        this.context = new Context(engine.nodes(), reauthenticator, errors, people, time);
         addClassName("wide");
         Paragraph lead = new Paragraph(t("nodes.lead"));
         lead.addClassName("lead");
         add(new H1(t("nodes.title")), lead);
-        Nodes.Overview now = engine.nodes().overview(SignedIn.actor());
-        if (!now.cluster()) {
+        ClusterNodeService.Overview current = engine.nodes().overview(CurrentUser.actor());
+        if (!current.cluster()) {
             Div empty = new Div(new Paragraph(t("nodes.single")));
             empty.addClassName("empty");
             add(empty);
             return;
         }
-        add(table, new H2(t("nodes.orders")), orders);
-        if (SignedIn.actor().is(Actor.Role.ADMINISTRATOR)) {
-            add(new OrderForm(shared, now));
+        add(table, new H2(t("nodes.orders")), changes);
+        if (CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+            add(new MembershipChangeForm(context, current));
         }
-        show();
-        live.refresh(this, this::show);
+        refresh();
+        live.subscribe(this, this::refresh);
     }
 
-    private void show() {
-        Nodes.Overview now = engine.nodes().overview(SignedIn.actor());
+    private void refresh() {
+        ClusterNodeService.Overview current = engine.nodes().overview(CurrentUser.actor());
         table.removeAll();
-        table.add(nodes(now.nodes()), version(now.version()));
-        if (now.orders().isEmpty()) {
-            orders.removeAll();
+        table.add(nodeTable(current.nodes()), versionInfo(current.version()));
+        if (current.orders().isEmpty()) {
+            changes.removeAll();
             Div empty = new Div(new Paragraph(t("nodes.orders.none")));
             empty.addClassName("empty");
-            orders.add(empty);
+            changes.add(empty);
             return;
         }
-        showOrders(now.orders());
+        showChanges(current.orders());
     }
 
-    private Paragraph version(Nodes.Version version) {
+    private Paragraph versionInfo(ClusterNodeService.Version version) {
         return new Paragraph(
                 version.newest() > version.inForce()
                         ? t("nodes.version.newer", version.inForce(), version.newest())
@@ -96,34 +96,34 @@ public class NodesView extends Screen {
     }
 
     /** Leaves unchanged items in place, because the user may be typing in one. */
-    private void showOrders(List<Nodes.Order> now) {
-        Map<String, OrderItem> shown = orders.getChildren()
-                .filter(OrderItem.class::isInstance)
-                .map(OrderItem.class::cast)
-                .flatMap(item -> now.stream().filter(item::shows).map(order -> Map.entry(order.number(), item)))
+    private void showChanges(List<ClusterNodeService.ChangeRequest> current) {
+        Map<String, MembershipChangeItem> shown = changes.getChildren()
+                .filter(MembershipChangeItem.class::isInstance)
+                .map(MembershipChangeItem.class::cast)
+                .flatMap(item -> current.stream().filter(item::isUpToDate).map(change -> Map.entry(change.number(), item)))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        List<OrderItem> next = now.stream()
-                .map(order ->
-                        Optional.ofNullable(shown.get(order.number())).orElseGet(() -> new OrderItem(shared, order)))
+        List<MembershipChangeItem> next = current.stream()
+                .map(change ->
+                        Optional.ofNullable(shown.get(change.number())).orElseGet(() -> new MembershipChangeItem(context, change)))
                 .toList();
-        if (!orders.getChildren().toList().equals(next)) {
-            orders.getChildren().filter(old -> !next.contains(old)).toList().forEach(old -> orders.remove(old));
+        if (!changes.getChildren().toList().equals(next)) {
+            changes.getChildren().filter(old -> !next.contains(old)).toList().forEach(old -> changes.remove(old));
             for (int i = 0; i < next.size(); i++) {
-                if (orders.getChildren()
+                if (changes.getChildren()
                         .skip(i)
                         .findFirst()
                         .filter(next.get(i)::equals)
                         .isEmpty()) {
-                    orders.addComponentAtIndex(i, next.get(i));
+                    changes.addComponentAtIndex(i, next.get(i));
                 }
             }
         }
     }
 
-    private Rows nodes(List<Roster.Node> nodes) {
+    private DataTable nodeTable(List<ClusterMembership.Node> nodes) {
         Map<String, Peer> peers =
                 engine.ledger().status().peers().stream().collect(Collectors.toMap(Peer::id, Function.identity()));
-        Rows rows = new Rows(
+        DataTable rows = new DataTable(
                 t("nodes.title"),
                 List.of(
                         t("ledger.voter"),
@@ -131,16 +131,16 @@ public class NodesView extends Screen {
                         t("ledger.height"),
                         t("ledger.address"),
                         t("nodes.certificate")));
-        for (Roster.Node node : nodes) {
+        for (ClusterMembership.Node node : nodes) {
             Optional<Peer> peer = Optional.ofNullable(peers.get(node.id()));
             Code fingerprint = new Code(node.fingerprint().substring(0, 16) + "…");
             fingerprint.setTitle(node.fingerprint());
-            rows.row(
+            rows.addRow(
                     text(
                             node.role() == NodeRole.ENGINE
                                     ? node.id()
-                                    : t("nodes." + node.role().word(), node.id())),
-                    role(node, peer.map(Peer::role).orElse(LedgerStatus.Role.UNREACHABLE)),
+                                    : t("nodes." + node.role().label(), node.id())),
+                    roleTag(node, peer.map(Peer::role).orElse(LedgerStatus.Role.UNREACHABLE)),
                     text(peer.flatMap(Peer::head)
                             .map(head -> String.valueOf(head.size()))
                             .orElse("–")),
@@ -150,7 +150,7 @@ public class NodesView extends Screen {
         return rows;
     }
 
-    private Span role(Roster.Node node, LedgerStatus.Role role) {
+    private Span roleTag(ClusterMembership.Node node, LedgerStatus.Role role) {
         Span tag = text(t(node.votes() ? "peer." + role : "nodes.coming"));
         tag.addClassNames("tag", "peer-" + role.name().toLowerCase(Locale.ROOT));
         return tag;

@@ -8,10 +8,10 @@ import com.vaadin.flow.component.html.UnorderedList;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.chancery.console.workbench.OpenDraft;
-import org.chancery.console.workbench.Tab;
+import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.DraftTab;
 import org.chancery.engine.ModelFiles;
-import org.chancery.engine.Scenarios;
+import org.chancery.engine.ScenarioService;
 
 /** Lists a draft's scenarios with their results. */
 final class ScenarioList extends Nav {
@@ -20,18 +20,18 @@ final class ScenarioList extends Nav {
 
     private final transient Map<String, Span> states = new HashMap<>();
 
-    ScenarioList(OpenDraft draft, String chosen) {
+    ScenarioList(DraftSession draft, String selected) {
         addClassName("scenario-list");
         setAriaLabel(getTranslation("workbench.tab.scenarios"));
         UnorderedList list = new UnorderedList();
-        for (String file : draft.files().ending(ModelFiles.SCENARIO).keySet()) {
+        for (String file : draft.files().filterBySuffix(ModelFiles.SCENARIO).keySet()) {
             Span state = new Span();
             state.addClassName("scenario-state");
             states.put(file, state);
             Anchor link = new Anchor(
-                    Tab.SCENARIOS.address(draft.id(), "file", file), new Span(ScenarioSummary.name(file)), state);
-            link.getElement().setAttribute("data-scenario", ScenarioSummary.name(file));
-            if (file.equals(chosen)) {
+                    DraftTab.SCENARIOS.url(draft.id(), "file", file), new Span(ScenarioSummaryPanel.name(file)), state);
+            link.getElement().setAttribute("data-scenario", ScenarioSummaryPanel.name(file));
+            if (file.equals(selected)) {
                 link.getElement().setAttribute("aria-current", "true");
             }
             list.add(new ListItem(link));
@@ -40,9 +40,9 @@ final class ScenarioList extends Nav {
     }
 
     /** Updates in place, so that a link does not move during a click. */
-    void show(Results results) {
+    void show(ScenarioResultCache results) {
         states.forEach((file, span) -> {
-            Optional<Scenarios.Result> result = results.of(file);
+            Optional<ScenarioService.Result> result = results.find(file);
             String state = results.isShared(file)
                     ? "shared"
                     : result.map(known -> known.passed() ? "passed" : "failed").orElse("waiting");

@@ -7,76 +7,76 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.shell.Field;
-import org.chancery.console.shell.Notice;
-import org.chancery.console.shell.Refusals;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ErrorMessages;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Shards;
+import org.chancery.engine.ShardRegistry;
 
 /** A form for adding a shard. This cannot be undone, so the user confirms the exact values first. */
 class ShardForm extends Div {
 
     private static final long serialVersionUID = 1;
-    private static final Pattern BETWEEN = Pattern.compile("(?U)[\\s,;，；、]+");
+    private static final Pattern SEPARATOR = Pattern.compile("(?U)[\\s,;，；、]+");
 
-    private final transient Shards shards;
-    private final transient Refusals refusals;
-    private final Div above = new Div();
-    private final Field name = Field.line("shard-name", t("shard.name"), t("shard.name.hint"));
-    private final Field codes =
-            Field.line("shard-jurisdictions", t("shard.jurisdictions"), t("shard.jurisdictions.hint"));
-    private final NativeButton next = button("shards.next", "primary", this::ask);
+    private final transient ShardRegistry shards;
+    private final transient ErrorMessages errors;
+    private final Div feedback = new Div();
+    private final LabelledField name = LabelledField.textInput("shard-name", t("shard.name"), t("shard.name.hint"));
+    private final LabelledField codes =
+            LabelledField.textInput("shard-jurisdictions", t("shard.jurisdictions"), t("shard.jurisdictions.hint"));
+    private final NativeButton next = button("shards.next", "primary", this::showConfirmation);
     private final Div fields = new Div(name, codes, next);
 
-    ShardForm(Shards shards, Refusals refusals) {
+    ShardForm(ShardRegistry shards, ErrorMessages errors) {
         this.shards = shards;
-        this.refusals = refusals;
-        add(new H2(t("shards.new")), above, fields);
+        this.errors = errors;
+        add(new H2(t("shards.new")), feedback, fields);
     }
 
-    private void ask() {
-        String named = name.value();
-        Set<String> jurisdictions = BETWEEN.splitAsStream(codes.value())
+    private void showConfirmation() {
+        String shardName = name.value();
+        Set<String> jurisdictions = SEPARATOR.splitAsStream(codes.value())
                 .filter(code -> !code.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
-        above.removeAll();
-        if (named.isEmpty() || jurisdictions.isEmpty()) {
-            above.add(new Notice(Notice.Kind.PROBLEM, t("shards.not-added"), t("shards.incomplete")));
+        feedback.removeAll();
+        if (shardName.isEmpty() || jurisdictions.isEmpty()) {
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("shards.not-added"), t("shards.incomplete")));
             return;
         }
-        NativeButton back = button("shards.back", "plain", this::edit);
-        Div answers = new Div(button("shards.confirm", "primary", () -> send(named, jurisdictions)), back);
-        answers.addClassName("links");
+        NativeButton back = button("shards.back", "plain", this::backToEditing);
+        Div buttons = new Div(button("shards.confirm", "primary", () -> submit(shardName, jurisdictions)), back);
+        buttons.addClassName("links");
         String text = t("shards.sure.text", String.join(t("list.and"), jurisdictions));
-        above.add(new Notice(Notice.Kind.NOTE, t("shards.sure", named), text, answers));
+        feedback.add(new MessageBanner(MessageBanner.Kind.NOTE, t("shards.sure", shardName), text, buttons));
         fields.setVisible(false);
         back.focus();
     }
 
-    private void edit() {
-        above.removeAll();
+    private void backToEditing() {
+        feedback.removeAll();
         fields.setVisible(true);
         next.focus();
     }
 
-    private void send(String named, Set<String> jurisdictions) {
-        edit();
+    private void submit(String shardName, Set<String> jurisdictions) {
+        backToEditing();
         try {
-            shards.add(SignedIn.actor(), named, jurisdictions);
+            shards.add(CurrentUser.actor(), shardName, jurisdictions);
             name.clear();
             codes.clear();
-            above.add(new Notice(Notice.Kind.DONE, t("shards.added", named), t("shards.added.text")));
-        } catch (EngineException.InvalidInput unfit) {
-            String problems = String.join(" ", refusals.problems(unfit, getLocale()));
-            above.add(new Notice(Notice.Kind.PROBLEM, t("shards.not-added"), problems));
-        } catch (EngineException refusal) {
-            above.add(refusals.notice(refusal, getLocale()));
+            feedback.add(new MessageBanner(MessageBanner.Kind.DONE, t("shards.added", shardName), t("shards.added.text")));
+        } catch (EngineException.InvalidInput invalid) {
+            String problems = String.join(" ", errors.problems(invalid, getLocale()));
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, t("shards.not-added"), problems));
+        } catch (EngineException error) {
+            feedback.add(errors.banner(error, getLocale()));
         }
     }
 
-    private NativeButton button(String key, String style, Runnable act) {
-        NativeButton button = new NativeButton(t(key), click -> act.run());
+    private NativeButton button(String key, String style, Runnable action) {
+        NativeButton button = new NativeButton(t(key), click -> action.run());
         button.addClassNames("action", style);
         return button;
     }

@@ -3,7 +3,7 @@ package org.chancery.console.shards;
 import java.util.List;
 import java.util.Optional;
 import org.chancery.console.shell.ShardState;
-import org.chancery.engine.Shards;
+import org.chancery.engine.ShardRegistry;
 import org.chancery.ledger.LedgerStatus;
 
 /**
@@ -22,7 +22,7 @@ public record ShardSummary(
         Optional<Long> entries,
         Optional<String> trouble) {
 
-    public static ShardSummary of(Shards.Shard shard) {
+    public static ShardSummary of(ShardRegistry.Shard shard) {
         Optional<LedgerStatus> now =
                 shard.engine().map(engine -> engine.ledger().status());
         return new ShardSummary(
@@ -31,6 +31,6 @@ public record ShardSummary(
                 ShardState.of(shard).code(),
                 now.flatMap(LedgerStatus::leader),
                 now.map(status -> status.head().size()),
-                shard.trouble());
+                shard.startupError());
     }
 }

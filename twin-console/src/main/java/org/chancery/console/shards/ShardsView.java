@@ -8,30 +8,30 @@ import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.RolesAllowed;
 import java.util.List;
-import org.chancery.console.shell.LiveChanges;
-import org.chancery.console.shell.Refusals;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
-import org.chancery.console.shell.ShardAddress;
-import org.chancery.engine.Shards;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.ShardUrls;
+import org.chancery.engine.ShardRegistry;
 
 /** Lists the shards with their jurisdictions, leaders and sizes, with a form for adding one. */
 @Route("shards")
 @RolesAllowed("ADMINISTRATOR")
-public class ShardsView extends Screen {
+public class ShardsView extends AbstractConsoleView {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Shards shards;
-    private final Rows rows;
+    private final transient ShardRegistry shards;
+    private final DataTable rows;
 
-    public ShardsView(Shards shards, Refusals refusals, LiveChanges live) {
+    public ShardsView(ShardRegistry shards, ErrorMessages errors, UiChangeBroadcaster live) {
         super("shards.title");
         this.shards = shards;
         addClassName("wide");
         Paragraph lead = new Paragraph(t("shards.lead"));
         lead.addClassName("lead");
-        rows = new Rows(
+        rows = new DataTable(
                 t("shards.title"),
                 List.of(
                         t("shard.title"),
@@ -39,24 +39,24 @@ public class ShardsView extends Screen {
                         t("peer.LEADER"),
                         t("shard.state"),
                         t("ledger.height")));
-        add(new H1(t("shards.title")), lead, rows, new ShardForm(shards, refusals));
-        show();
-        live.refresh(this, this::show);
+        add(new H1(t("shards.title")), lead, rows, new ShardForm(shards, errors));
+        refresh();
+        live.subscribe(this, this::refresh);
     }
 
-    private void show() {
+    private void refresh() {
         rows.clear();
-        shards.all().stream().map(ShardSummary::of).forEach(this::row);
+        shards.all().stream().map(ShardSummary::of).forEach(this::addRow);
     }
 
-    private void row(ShardSummary shard) {
-        ShardAddress address = new ShardAddress(shard.name());
+    private void addRow(ShardSummary shard) {
+        ShardUrls location = new ShardUrls(shard.name());
         Div state = new Div(text(t("availability." + shard.state())));
         state.setTitle(t("availability." + shard.state() + ".long"));
-        shard.trouble().ifPresent(why -> state.add(new Div(new Code(why))));
-        rows.row(
-                new Anchor(address.of("ledger"), shard.name()),
-                text(address.isMain() ? t("shard.others") : String.join(t("list.and"), shard.jurisdictions())),
+        shard.trouble().ifPresent(reason -> state.add(new Div(new Code(reason))));
+        rows.addRow(
+                new Anchor(location.url("ledger"), shard.name()),
+                text(location.isMain() ? t("shard.others") : String.join(t("list.and"), shard.jurisdictions())),
                 text(shard.leader().orElse("–")),
                 state,
                 text(shard.entries().map(String::valueOf).orElse("–")));

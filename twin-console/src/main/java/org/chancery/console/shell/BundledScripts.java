@@ -13,7 +13,7 @@ import java.util.HexFormat;
  */
 public enum BundledScripts {
     DIAGRAM("org.chancery.console.cases.CaseView"),
-    FORM("org.chancery.console.apply.ApplyView");
+    FORM("org.chancery.console.apply.ApplicationFormView");
 
     private final String route;
 
@@ -23,10 +23,10 @@ public enum BundledScripts {
 
     /** The browser loads the script before it processes the rest of this response. */
     public void load(UI ui) {
-        ui.getPage().addDynamicImport("return window.Vaadin.Flow.loadOnDemand('" + chunk() + "');");
+        ui.getPage().addDynamicImport("return window.Vaadin.Flow.loadOnDemand('" + chunkId() + "');");
     }
 
-    private String chunk() {
+    private String chunkId() {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(route.getBytes(StandardCharsets.UTF_8)));

@@ -11,13 +11,13 @@ import com.vaadin.flow.router.Layout;
 import com.vaadin.flow.spring.security.AuthenticationContext;
 import jakarta.annotation.security.PermitAll;
 import java.time.Clock;
-import org.chancery.console.access.Account;
-import org.chancery.console.access.People;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.form.TypedInput;
+import org.chancery.console.security.UserAccount;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.form.UnsentInputStorage;
 import org.chancery.engine.Actor.Role;
 import org.chancery.engine.Engine;
-import org.chancery.engine.Shards;
+import org.chancery.engine.ShardRegistry;
 
 /** The console's layout: the header, role-based navigation and the ledger's write status. */
 @Layout
@@ -28,45 +28,45 @@ public class ConsoleLayout extends AppLayout {
 
     private final transient AuthenticationContext session;
 
-    public ConsoleLayout(AuthenticationContext session, Engine engine, Shards shards, LiveChanges live, Clock clock) {
+    public ConsoleLayout(AuthenticationContext session, Engine engine, ShardRegistry shards, UiChangeBroadcaster live, Clock clock) {
         this.session = session;
-        Account person = SignedIn.current().account();
+        UserAccount account = CurrentUser.get().account();
         setPrimarySection(Section.NAVBAR);
         DrawerToggle toggle = new DrawerToggle();
         toggle.setAriaLabel(getTranslation("nav.toggle"));
-        Div right = new Div(new StatusChip(shards, live), new Controls(), leave(person));
+        Div right = new Div(new LedgerStatusChip(shards, live), new PreferenceControls(), logoutButton(account));
         right.addClassName("masthead-right");
-        if (person.roles().contains(Role.AUDITOR) || person.roles().contains(Role.ADMINISTRATOR)) {
-            right.addComponentAsFirst(new AlarmLink(shards, live));
+        if (account.roles().contains(Role.AUDITOR) || account.roles().contains(Role.ADMINISTRATOR)) {
+            right.addComponentAsFirst(new IntegrityAlertLink(shards, live));
         }
-        if (person.roles().contains(Role.CITY_OPERATOR)) {
-            right.addComponentAsFirst(new CallLink(engine.controlRoom(), clock, live));
+        if (account.roles().contains(Role.CITY_OPERATOR)) {
+            right.addComponentAsFirst(new CityAttentionLink(engine.city(), clock, live));
         }
         addToNavbar(
-                skip(),
+                skipButton(),
                 toggle,
                 PublicLayout.brand(getTranslation("product.name"), getTranslation("product.line")),
                 right);
-        KeyHelp help = new KeyHelp();
+        KeyboardShortcutsDialog help = new KeyboardShortcutsDialog();
         addToNavbar(help); // not in the drawer, which would hide it when closed
-        Navigation navigation = new Navigation(person.roles())
-                .with("notices", () -> new UnreadCount(engine.workplace().notices()::unread, "notices.unread", live))
-                .with(
+        NavigationMenu navigation = new NavigationMenu(account.roles())
+                .withBadge("notices", () -> new UnreadCountBadge(engine.backOffice().notifications()::unreadCount, "notices.unread", live))
+                .withBadge(
                         "mentions",
-                        () -> new UnreadCount(
-                                engine.workplace().papers()::unreadMentions, "papers.mentions.unread", live));
-        addToDrawer(who(person), navigation, help.button());
+                        () -> new UnreadCountBadge(
+                                engine.backOffice().documents()::unreadMentions, "papers.mentions.unread", live));
+        addToDrawer(userInfo(account), navigation, help.openButton());
     }
 
     @Override
     protected void onAttach(AttachEvent attached) {
         super.onAttach(attached);
-        TypedInput.forgetOthers(attached.getUI());
+        UnsentInputStorage.clearOtherUsers(attached.getUI());
         attached.getUI().getPage().addJavaScript("context://console/focus.js");
     }
 
     /** Creates the first tab stop, which skips the content repeated on every view. */
-    private NativeButton skip() {
+    private NativeButton skipButton() {
         NativeButton skip = new NativeButton(getTranslation("nav.skip"));
         skip.addClassName("skip");
         skip.addClickListener(click -> skip.getElement()
@@ -75,28 +75,28 @@ public class ConsoleLayout extends AppLayout {
         return skip;
     }
 
-    private Div who(Account person) {
-        Span name = new Span(People.name(person, getLocale()).orElse(person.username()));
+    private Div userInfo(UserAccount account) {
+        Span name = new Span(DisplayNameResolver.name(account, getLocale()).orElse(account.username()));
         name.addClassName("who-name");
-        Span duty = new Span(duty(person));
-        duty.addClassName("who-duty");
-        Div who = new Div(name, duty);
-        who.addClassName("who");
-        return who;
+        Span role = new Span(roleLabel(account));
+        role.addClassName("who-duty");
+        Div info = new Div(name, role);
+        info.addClassName("who");
+        return info;
     }
 
-    private String duty(Account person) {
-        if (!person.groups().isEmpty()) {
-            return getTranslation("org." + person.organisation());
+    private String roleLabel(UserAccount account) {
+        if (!account.groups().isEmpty()) {
+            return getTranslation("org." + account.organisation());
         }
-        return person.roles().stream()
+        return account.roles().stream()
                 .map(role -> getTranslation("role." + role))
                 .sorted()
                 .reduce((one, other) -> one + " · " + other)
                 .orElse("");
     }
 
-    private NativeButton leave(Account person) {
+    private NativeButton logoutButton(UserAccount account) {
         NativeButton button = new NativeButton(getTranslation("nav.leave"), click -> session.logout());
         button.addClassName("bare");
         return button;

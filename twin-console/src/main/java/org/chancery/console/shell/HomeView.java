@@ -5,7 +5,7 @@ import com.vaadin.flow.router.BeforeEnterEvent;
 import com.vaadin.flow.router.BeforeEnterObserver;
 import com.vaadin.flow.router.Route;
 import jakarta.annotation.security.PermitAll;
-import org.chancery.console.access.SignedIn;
+import org.chancery.console.security.CurrentUser;
 
 /** The root route, which forwards to the start page for the user's role. */
 @Route("")
@@ -16,6 +16,6 @@ public class HomeView extends Div implements BeforeEnterObserver {
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {
-        event.forwardTo(Navigation.home(SignedIn.current().account().roles()));
+        event.forwardTo(NavigationMenu.homePath(CurrentUser.get().account().roles()));
     }
 }

@@ -20,24 +20,24 @@ public class PublicLayout extends Div implements RouterLayout {
     public PublicLayout() {
         addClassName("public-layout");
         Header header =
-                new Header(brand(getTranslation("product.name"), getTranslation("product.line")), new Controls());
+                new Header(brand(getTranslation("product.name"), getTranslation("product.line")), new PreferenceControls());
         header.addClassName("masthead");
         main.setId("main");
         add(header, main);
     }
 
-    static Anchor brand(String name, String line) {
+    static Anchor brand(String name, String tagline) {
         Anchor brand = new Anchor("/");
         brand.addClassName("brand");
         brand.setAriaLabel(name); // only the logo is visible on a phone
-        Span mark = new Span();
-        mark.addClassName("brand-mark");
-        mark.getElement().setAttribute("aria-hidden", "true");
-        Span words = new Span(name);
-        words.addClassName("brand-name");
-        Span about = new Span(line);
+        Span logo = new Span();
+        logo.addClassName("brand-mark");
+        logo.getElement().setAttribute("aria-hidden", "true");
+        Span title = new Span(name);
+        title.addClassName("brand-name");
+        Span about = new Span(tagline);
         about.addClassName("brand-line");
-        brand.add(mark, words, about);
+        brand.add(logo, title, about);
         return brand;
     }
 

@@ -7,7 +7,7 @@ import com.vaadin.flow.server.ServiceInitEvent;
 import com.vaadin.flow.server.SystemMessages;
 import com.vaadin.flow.server.VaadinServiceInitListener;
 import java.util.Locale;
-import org.chancery.console.access.LastingLogin;
+import org.chancery.console.security.LoginTicketFilter;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,13 +18,13 @@ public final class SessionMessages implements VaadinServiceInitListener {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** Another node takes over within a second or two. */
-    private static final int AGAIN_MILLIS = 1_000;
+    private static final int RECONNECT_INTERVAL_MILLIS = 1_000;
 
     /**
      * Hides the session-expired message if the user is still signed in after a failover: without a message, Vaadin's
      * client reloads the page. The message is evaluated lazily, because the login state is known only at that point.
      */
-    private static final String COME_BACK = """
+    private static final String SILENT_RELOAD_SCRIPT = """
             for (const id of window.Vaadin.Flow.getAppIds()) {
               const told = window.Vaadin.Flow.getApp(id).getConfig('sessExpMsg') ?? {};
               for (const part of ['caption', 'message']) {
@@ -34,16 +34,16 @@ public final class SessionMessages implements VaadinServiceInitListener {
             }
             """;
 
-    private final Texts texts;
+    private final MessageBundles texts;
 
-    public SessionMessages(Texts texts) {
+    public SessionMessages(MessageBundles texts) {
         this.texts = texts;
     }
 
     @Override
     public void serviceInit(ServiceInitEvent init) {
-        init.getSource().setSystemMessagesProvider(asked -> messages(asked.getLocale()));
-        init.getSource().addUIInitListener(started -> connection(started.getUI()));
+        init.getSource().setSystemMessagesProvider(info -> messages(info.getLocale()));
+        init.getSource().addUIInitListener(started -> configureReconnect(started.getUI()));
     }
 
     private SystemMessages messages(Locale locale) {
@@ -60,24 +60,24 @@ public final class SessionMessages implements VaadinServiceInitListener {
         return messages;
     }
 
-    private void connection(UI ui) {
+    private void configureReconnect(UI ui) {
         Locale locale = ui.getLocale();
         String reconnecting = texts.getTranslation("session.reconnecting", locale);
         String lost = texts.getTranslation("session.unreachable", locale);
         ReconnectDialogConfiguration dialog = ui.getReconnectDialogConfiguration();
         dialog.setDialogText(reconnecting);
         dialog.setDialogTextGaveUp(lost);
-        dialog.setReconnectInterval(AGAIN_MILLIS);
-        ui.getPushConfiguration().setParameter("reconnectInterval", String.valueOf(AGAIN_MILLIS));
-        ObjectNode words = JSON.createObjectNode();
-        words.put("reconnectingText", reconnecting);
-        words.put("offlineText", lost);
-        words.put("onlineText", texts.getTranslation("session.back", locale));
+        dialog.setReconnectInterval(RECONNECT_INTERVAL_MILLIS);
+        ui.getPushConfiguration().setParameter("reconnectInterval", String.valueOf(RECONNECT_INTERVAL_MILLIS));
+        ObjectNode labels = JSON.createObjectNode();
+        labels.put("reconnectingText", reconnecting);
+        labels.put("offlineText", lost);
+        labels.put("onlineText", texts.getTranslation("session.back", locale));
         ui.getPage()
                 .executeJs(
                         "const bar = window.Vaadin && window.Vaadin.connectionIndicator;"
                                 + " if (bar) Object.assign(bar, JSON.parse($0));",
-                        words.toString());
-        ui.getPage().executeJs(COME_BACK, LastingLogin.SIGN + "=");
+                        labels.toString());
+        ui.getPage().executeJs(SILENT_RELOAD_SCRIPT, LoginTicketFilter.MARKER_COOKIE + "=");
     }
 }

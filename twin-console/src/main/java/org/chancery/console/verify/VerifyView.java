@@ -4,24 +4,24 @@ import com.vaadin.flow.component.html.H1;
 import com.vaadin.flow.component.html.Paragraph;
 import com.vaadin.flow.router.Route;
 import com.vaadin.flow.server.auth.AnonymousAllowed;
-import org.chancery.console.shell.OfficeTime;
+import org.chancery.console.shell.DateTimeFormats;
 import org.chancery.console.shell.PublicLayout;
-import org.chancery.console.shell.Screen;
+import org.chancery.console.shell.AbstractConsoleView;
 
 /** The public page for verifying a receipt, which never leaves the browser. */
 @Route(value = "verify", layout = PublicLayout.class)
 @AnonymousAllowed
-public class VerifyView extends Screen {
+public class VerifyView extends AbstractConsoleView {
 
     private static final long serialVersionUID = 1;
 
-    public VerifyView(OfficeTime time) {
+    public VerifyView(DateTimeFormats time) {
         super("verify.title");
         addClassName("verify");
         Paragraph lead = new Paragraph(t("verify.lead"));
         lead.addClassName("lead");
         Paragraph offline = new Paragraph(t("verify.offline"));
         offline.addClassName("hint");
-        add(new H1(t("verify.title")), lead, new ReceiptCheck(time.zone()), offline);
+        add(new H1(t("verify.title")), lead, new ReceiptVerifierElement(time.zone()), offline);
     }
 }

@@ -14,72 +14,72 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.chancery.console.access.SignedIn;
-import org.chancery.console.enactment.PendingProposals;
-import org.chancery.console.shell.Addresses;
-import org.chancery.console.shell.Rows;
-import org.chancery.console.shell.Screen;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.release.PendingReleasesPanel;
+import org.chancery.console.shell.ConsoleNavigator;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
 import org.chancery.engine.Actor;
-import org.chancery.engine.Drafts;
-import org.chancery.engine.Drafts.Draft;
-import org.chancery.engine.Edition;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.DraftService.Draft;
+import org.chancery.engine.ModelRevisionRef;
 import org.chancery.engine.EngineException;
-import org.chancery.engine.Models;
+import org.chancery.engine.ModelService;
 
 /** The analyst's start page: the list of drafts and the three forms that create one. */
 @Route("workbench")
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
-public class WorkbenchView extends Screen {
+public class WorkbenchView extends AbstractConsoleView {
 
     private static final long serialVersionUID = 1;
 
-    private final transient Bench bench;
-    private final transient Actor actor = SignedIn.actor();
+    private final transient WorkbenchContext context;
+    private final transient Actor actor = CurrentUser.actor();
     private final Div drafts = new Div();
-    private final Div said = new Div();
+    private final Div messages = new Div();
     private transient List<Draft> shown;
 
-    public WorkbenchView(Bench bench, Beginning beginning) {
+    public WorkbenchView(WorkbenchContext context, NewServiceTemplate draftCreator) {
         super("workbench.title");
-        this.bench = bench;
+        this.context = context;
         addClassNames("wide", "workbench-list");
         Paragraph lead = new Paragraph(t("workbench.lead"));
         lead.addClassName("lead");
-        add(new H1(t("workbench.title")), lead, new PendingProposals(bench), new H2(t("workbench.drafts")), drafts);
-        if (Bench.writes(actor)) {
-            Div ways = new Div(
-                    new ChangeForm(bench, inForce(), this::open),
-                    new StarterForm(bench, beginning, this::open),
-                    new ImportForm(bench, this::open));
-            ways.addClassName("draft-ways");
-            add(new H2(t("workbench.begin")), said, ways);
+        add(new H1(t("workbench.title")), lead, new PendingReleasesPanel(context), new H2(t("workbench.drafts")), drafts);
+        if (WorkbenchContext.canEdit(actor)) {
+            Div forms = new Div(
+                    new ChangeServiceForm(context, activeVersions(), this::createAndOpen),
+                    new NewServiceForm(context, draftCreator, this::createAndOpen),
+                    new ImportDraftForm(context, this::createAndOpen));
+            forms.addClassName("draft-ways");
+            add(new H2(t("workbench.begin")), messages, forms);
         }
         showDrafts();
-        bench.live().refresh(this, this::showDrafts);
+        context.live().subscribe(this, this::showDrafts);
     }
 
-    private List<Edition.Deployed> inForce() {
+    private List<ModelRevisionRef.DeployedVersion> activeVersions() {
         Set<String> seen = new HashSet<>();
-        List<Models.Version> newestFirst = bench.engine().models().versions();
+        List<ModelService.Version> newestFirst = context.engine().models().versions();
         return newestFirst.stream()
                 .filter(version -> seen.add(version.key()))
-                .map(version -> new Edition.Deployed(version.key(), version.version()))
-                .sorted(Comparator.comparing(Edition.Deployed::service))
+                .map(version -> new ModelRevisionRef.DeployedVersion(version.key(), version.version()))
+                .sorted(Comparator.comparing(ModelRevisionRef.DeployedVersion::service))
                 .toList();
     }
 
-    /** @param beginning creates a draft and returns its id */
-    private void open(Supplier<String> beginning) {
-        said.removeAll();
+    /** @param draftCreator creates a draft and returns its id */
+    private void createAndOpen(Supplier<String> draftCreator) {
+        messages.removeAll();
         try {
-            Addresses.go(Tab.EDIT.address(beginning.get()));
-        } catch (EngineException refusal) {
-            said.add(bench.refusals().notice(refusal, getLocale()));
+            ConsoleNavigator.navigate(DraftTab.EDIT.url(draftCreator.get()));
+        } catch (EngineException error) {
+            messages.add(context.errors().banner(error, getLocale()));
         }
     }
 
     private void showDrafts() {
-        List<Draft> all = bench.workbench().drafts().list(actor);
+        List<Draft> all = context.workbench().drafts().list(actor);
         if (all.equals(shown)) {
             return; // rendering again would lose the keyboard focus
         }
@@ -87,33 +87,33 @@ public class WorkbenchView extends Screen {
         drafts.removeAll();
         List<Draft> open = all.stream().filter(WorkbenchView::isOpen).toList();
         List<Draft> closed = all.stream().filter(draft -> !isOpen(draft)).toList();
-        drafts.add(open.isEmpty() ? empty() : rows(t("workbench.drafts"), open));
+        drafts.add(open.isEmpty() ? createEmptyState() : createTable(t("workbench.drafts"), open));
         if (!closed.isEmpty()) {
             String name = t("workbench.drafts.closed", closed.size());
-            drafts.add(new NativeDetails(name, rows(name, closed)));
+            drafts.add(new NativeDetails(name, createTable(name, closed)));
         }
     }
 
     private static boolean isOpen(Draft draft) {
-        return draft.state() == Drafts.State.OPEN;
+        return draft.state() == DraftService.State.OPEN;
     }
 
-    private Component empty() {
+    private Component createEmptyState() {
         Div empty = new Div(new Paragraph(t("workbench.drafts.none")));
         empty.addClassName("empty");
         return empty;
     }
 
-    private Rows rows(String caption, List<Draft> some) {
-        Rows rows = new Rows(
+    private DataTable createTable(String caption, List<Draft> listed) {
+        DataTable rows = new DataTable(
                 caption,
                 List.of(t("workbench.draft"), t("workbench.service"), t("workbench.status"), t("workbench.changed")));
-        for (Draft draft : some) {
-            rows.row(
-                    new Anchor(Tab.EDIT.address(draft.id()), draft.title()),
-                    text(bench.service(draft.service(), getLocale())),
-                    text(bench.state(draft, actor, getLocale())),
-                    text(bench.time().minute(draft.changedAt(), getLocale())));
+        for (Draft draft : listed) {
+            rows.addRow(
+                    new Anchor(DraftTab.EDIT.url(draft.id()), draft.title()),
+                    text(context.serviceTitle(draft.service(), getLocale())),
+                    text(context.describeState(draft, actor, getLocale())),
+                    text(context.time().dateTime(draft.changedAt(), getLocale())));
         }
         return rows;
     }

@@ -37,8 +37,8 @@ public final class DeviceKey {
     }
 
     /** Compares in constant time, to prevent timing attacks. */
-    static boolean same(String expected, String shown) {
-        return MessageDigest.isEqual(expected.getBytes(UTF_8), shown.getBytes(UTF_8));
+    static boolean constantTimeEquals(String expected, String actual) {
+        return MessageDigest.isEqual(expected.getBytes(UTF_8), actual.getBytes(UTF_8));
     }
 
     private static Mac newMac() {

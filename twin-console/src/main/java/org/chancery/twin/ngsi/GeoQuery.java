@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.chancery.twin.Attribute;
-import org.chancery.twin.Terms;
+import org.chancery.twin.EntityAttribute;
+import org.chancery.twin.CityVocabulary;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;
 import org.locationtech.jts.geom.util.AffineTransformation;
@@ -24,23 +24,23 @@ record GeoQuery(String property, Predicate<Geometry> relation) {
     private static final double EARTH_RADIUS_METRES = 6_371_008.8;
 
     /** @param json of the data type GeoQuery (5.2.13) */
-    static GeoQuery read(Object json, Context context) {
-        Map<String, Object> members = Json.object(json, "geoQ", Set.of(PARAMETERS.split(" ")));
+    static GeoQuery parse(Object json, JsonLdContext context) {
+        Map<String, Object> members = NgsiJson.asObject(json, "geoQ", Set.of(PARAMETERS.split(" ")));
         Object coordinates = members.get("coordinates") instanceof String text
-                ? Json.parse(text.getBytes(StandardCharsets.UTF_8), Problem.Kind.BAD_DATA)
+                ? NgsiJson.parse(text.getBytes(StandardCharsets.UTF_8), NgsiException.Kind.BAD_DATA)
                 : members.get("coordinates");
-        Geometry reference = Geometries.read(Json.of("type", members.get("geometry"), "coordinates", coordinates));
+        Geometry reference = GeoJsonCodec.parse(NgsiJson.of("type", members.get("geometry"), "coordinates", coordinates));
         return new GeoQuery(
-                context.stored(Json.text(members.getOrDefault("geoproperty", Terms.LOCATION), "geoproperty")),
-                relation(Json.text(members.get("georel"), "georel"), reference));
+                context.toStoredName(NgsiJson.asString(members.getOrDefault("geoproperty", CityVocabulary.LOCATION), "geoproperty")),
+                parseRelation(NgsiJson.asString(members.get("georel"), "georel"), reference));
     }
 
-    private static Predicate<Geometry> relation(String georel, Geometry reference) {
+    private static Predicate<Geometry> parseRelation(String georel, Geometry reference) {
         Matcher near = NEAR.matcher(georel);
         if (near.matches()) {
             double limit = Double.parseDouble(near.group(2));
             boolean within = near.group(1).equals("max");
-            return target -> metres(target, reference) <= limit == within;
+            return target -> distanceMetres(target, reference) <= limit == within;
         }
         return switch (georel) {
             case "within" -> target -> target.within(reference);
@@ -50,27 +50,27 @@ record GeoQuery(String property, Predicate<Geometry> relation) {
             case "disjoint" -> target -> target.disjoint(reference);
             case "overlaps" -> target -> target.overlaps(reference);
             default ->
-                throw Problem.bad("georel must be near;maxDistance==METRES, near;minDistance==METRES, within, contains,"
+                throw NgsiException.badData("georel must be near;maxDistance==METRES, near;minDistance==METRES, within, contains,"
                         + " intersects, equals, disjoint or overlaps.");
         };
     }
 
     /** Finds the nearest points in a planar projection centred on the reference, then measures them on the sphere. */
-    private static double metres(Geometry target, Geometry reference) {
-        double shrink = Math.cos(Math.toRadians(reference.getEnvelopeInternal().centre().y));
-        AffineTransformation flat = AffineTransformation.scaleInstance(shrink, 1);
-        Coordinate[] ends = DistanceOp.nearestPoints(flat.transform(target), flat.transform(reference));
+    private static double distanceMetres(Geometry target, Geometry reference) {
+        double longitudeScale = Math.cos(Math.toRadians(reference.getEnvelopeInternal().centre().y));
+        AffineTransformation projection = AffineTransformation.scaleInstance(longitudeScale, 1);
+        Coordinate[] ends = DistanceOp.nearestPoints(projection.transform(target), projection.transform(reference));
         double from = Math.toRadians(ends[0].y);
         double to = Math.toRadians(ends[1].y);
-        double across = Math.toRadians((ends[1].x - ends[0].x) / shrink);
+        double deltaLongitude = Math.toRadians((ends[1].x - ends[0].x) / longitudeScale);
         double haversine = Math.pow(Math.sin((to - from) / 2), 2)
-                + Math.cos(from) * Math.cos(to) * Math.pow(Math.sin(across / 2), 2);
+                + Math.cos(from) * Math.cos(to) * Math.pow(Math.sin(deltaLongitude / 2), 2);
         return 2 * EARTH_RADIUS_METRES * Math.asin(Math.min(1, Math.sqrt(haversine)));
     }
 
-    /** @param instances as for {@link Q#holds} */
-    boolean holds(Function<String, List<Attribute>> instances) {
+    /** @param instances as for {@link NgsiQueryCondition#matches} */
+    boolean matches(Function<String, List<EntityAttribute>> instances) {
         return instances.apply(property).stream()
-                .anyMatch(it -> it instanceof Attribute.GeoProperty place && relation.test(place.geometry()));
+                .anyMatch(it -> it instanceof EntityAttribute.GeoProperty geo && relation.test(geo.geometry()));
     }
 }

@@ -6,28 +6,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.chancery.twin.SimulatedCity.Trip;
-import org.chancery.twin.SimulatedCity.Way;
-import org.chancery.twin.Terms;
-import org.chancery.twin.simulation.Demand.Departure;
-import org.chancery.twin.simulation.Traci.Command;
-import org.chancery.twin.simulation.Traci.Domain;
+import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.simulation.TrafficDemand.Departure;
+import org.chancery.twin.simulation.TraciClient.Command;
+import org.chancery.twin.simulation.TraciClient.Domain;
 import org.locationtech.jts.geom.Coordinate;
 
 /** Traffic simulated by SUMO, as measured by the roadside devices. */
-final class SumoTraffic implements Traffic {
+final class SumoTraffic implements TrafficModel {
 
-    private final Run run;
-    private final Map<String, Detector> detectors = Detector.all();
+    private final SumoRun run;
+    private final Map<String, TrafficDetector> detectors = TrafficDetector.createAll();
 
-    private SumoTraffic(Run run) {
+    private SumoTraffic(SumoRun run) {
         this.run = run;
     }
 
-    static SumoTraffic start(Network network, Demand demand) throws IOException {
-        SumoTraffic traffic = new SumoTraffic(Run.begin(network, demand));
+    static SumoTraffic start(SumoNetwork network, TrafficDemand demand) throws IOException {
+        SumoTraffic traffic = new SumoTraffic(SumoRun.start(network, demand));
         try {
-            traffic.set(Streets.BUS_LINE, "normal");
-            for (int i = 0; i < Demand.WARM_UP; i++) {
+            traffic.set(StreetGenerator.BUS_LINE, "normal");
+            for (int i = 0; i < TrafficDemand.WARM_UP_SECONDS; i++) {
                 traffic.step();
             }
             return traffic;
@@ -40,48 +40,48 @@ final class SumoTraffic implements Traffic {
     @Override
     public void step() {
         run.step();
-        if (run.second() % Detector.LOOK == 0) {
-            List<Command> questions = new ArrayList<>();
-            detectors.values().forEach(it -> it.ask(questions));
-            Traci.Values answers = run.sumo.send(questions);
-            detectors.values().forEach(it -> it.look(answers, run));
+        if (run.second() % TrafficDetector.SAMPLE_SECONDS == 0) {
+            List<Command> queries = new ArrayList<>();
+            detectors.values().forEach(it -> it.addQueries(queries));
+            TraciClient.Values results = run.sumo.send(queries);
+            detectors.values().forEach(it -> it.sample(results, run));
         }
     }
 
     @Override
     public Map<String, Object> reading(String device) {
-        if (Controls.has(device)) {
+        if (TrafficControls.has(device)) {
             return Map.of(
-                    Controls.attribute(device),
-                    Controls.read(run.sumo, List.of(device)).get(device));
+                    TrafficControls.attribute(device),
+                    TrafficControls.read(run.sumo, List.of(device)).get(device));
         }
-        return detectors.containsKey(device) ? detectors.get(device).reading() : bus(Streets.FLEET.indexOf(device));
+        return detectors.containsKey(device) ? detectors.get(device).reading() : readBus(StreetGenerator.FLEET.indexOf(device));
     }
 
     /** Returns a bus's values. Between trips, and while waiting to enter the city, it is stationary at a terminus. */
-    private Map<String, Object> bus(int index) {
-        Optional<Departure> trip = run.underWay().stream()
-                .filter(it -> it.way() == Way.BUS && Demand.fleetIndex(it) == index)
+    private Map<String, Object> readBus(int index) {
+        Optional<Departure> trip = run.activeTrips().stream()
+                .filter(it -> it.type() == TripType.BUS && TrafficDemand.fleetIndex(it) == index)
                 .findFirst();
         if (trip.isEmpty()) {
-            return place(Demand.terminus(index, run.second()).spot(), 0);
+            return positionValues(TrafficDemand.terminus(index, run.second()).position(), 0);
         }
-        List<Road> roads = trip.get().route().roads();
-        Traci.Values answers = run.sumo.send(List.of(
-                Domain.VEHICLE.get(Traci.SPEED, trip.get().vehicle()),
-                Domain.VEHICLE.get(Traci.POSITION, trip.get().vehicle())));
-        double speed = answers.number();
-        return speed < 0 ? place(roads.getFirst().from().spot(), 0) : place(answers.spot(), speed * 3.6);
+        List<RoadSegment> roads = trip.get().route().roads();
+        TraciClient.Values results = run.sumo.send(List.of(
+                Domain.VEHICLE.get(TraciClient.SPEED, trip.get().vehicle()),
+                Domain.VEHICLE.get(TraciClient.POSITION, trip.get().vehicle())));
+        double speed = results.nextNumber();
+        return speed < 0 ? positionValues(roads.getFirst().from().position(), 0) : positionValues(results.nextPoint(), speed * 3.6);
     }
 
-    private static Map<String, Object> place(Spot spot, double speed) {
-        Coordinate place = spot.onEarth();
-        return Map.of(Terms.LONGITUDE, place.x, Terms.LATITUDE, place.y, Terms.SPEED, Digits.round(speed, 1));
+    private static Map<String, Object> positionValues(LocalPoint point, double speed) {
+        Coordinate coordinate = point.toWgs84();
+        return Map.of(CityVocabulary.LONGITUDE, coordinate.x, CityVocabulary.LATITUDE, coordinate.y, CityVocabulary.SPEED, SensorNoise.round(speed, 1));
     }
 
     @Override
     public Optional<String> set(String device, String value) {
-        run.set(Map.of(device, value));
+        run.applySettings(Map.of(device, value));
         return Optional.empty();
     }
 
@@ -91,7 +91,7 @@ final class SumoTraffic implements Traffic {
     }
 
     @Override
-    public Optional<Run.Saved> save(String file) {
+    public Optional<SumoRun.Snapshot> save(String file) {
         return Optional.of(run.save(file));
     }
 

@@ -17,17 +17,17 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.catalina.Context;
 import org.apache.catalina.startup.Tomcat;
-import org.chancery.console.GivenShards;
+import org.chancery.console.FakeShardRegistry;
 import org.chancery.engine.Engine;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Entry;
-import org.chancery.ledger.Head;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.TreeHead;
 import org.chancery.ledger.Ledger;
 import org.chancery.ledger.LedgerException;
-import org.chancery.ledger.Quorum;
-import org.chancery.ledger.QuorumConfig;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
 import org.chancery.ledger.WitnessStatus;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
@@ -65,9 +65,9 @@ class MirroredLogIT {
 
     private static final long seed = TestSeed.get();
     private final Random random = new Random(seed);
-    private static GoMirror go;
-    private static Quorum quorum;
-    private static LyingLedger server;
+    private static GoMirrorClient go;
+    private static LedgerNode quorum;
+    private static TamperingLedgerProxy server;
     private static Tomcat tomcat;
     private static String address;
     private static volatile boolean growing = true;
@@ -75,13 +75,13 @@ class MirroredLogIT {
 
     @BeforeAll
     static void serve() throws Exception {
-        go = GoMirror.build(temp);
-        QuorumConfig config = QuorumConfig.singleMachine(ORIGIN, temp.resolve("data"));
-        Quorum.start(config).close(); // creates the keys
+        go = GoMirrorClient.build(temp);
+        LedgerNodeConfig config = LedgerNodeConfig.singleMachine(ORIGIN, temp.resolve("data"));
+        LedgerNode.start(config).close(); // creates the keys
         fillStores();
-        quorum = Quorum.start(config);
-        server = new LyingLedger(quorum.ledger());
-        open(server.shown());
+        quorum = LedgerNode.start(config);
+        server = new TamperingLedgerProxy(quorum.ledger());
+        startServer(server.asLedger());
         growth = Thread.ofPlatform().daemon().start(MirroredLogIT::grow);
     }
 
@@ -92,11 +92,11 @@ class MirroredLogIT {
             for (int i = 0; i < LEAVES; i++) {
                 byte[] entry = new byte[content.nextInt(80)];
                 content.nextBytes(entry);
-                store.copy(new UUID(seed, i), 1, entry, new byte[0]);
+                store.appendCopy(new UUID(seed, i), 1, entry, new byte[0]);
             }
         }
         for (Path copy : List.of(store("voter-2"), store("voter-3"), temp.resolve("other"))) {
-            copyFolder(store("voter-1"), copy);
+            copyDirectory(store("voter-1"), copy);
         }
     }
 
@@ -104,7 +104,7 @@ class MirroredLogIT {
         return temp.resolve("data").resolve(voter).resolve("store");
     }
 
-    private static void copyFolder(Path from, Path to) throws IOException {
+    private static void copyDirectory(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Path copy = to.resolve(from.relativize(file));
@@ -117,16 +117,16 @@ class MirroredLogIT {
         }
     }
 
-    private static void open(Ledger ledger) throws Exception {
+    private static void startServer(Ledger ledger) throws Exception {
         Engine engine = (Engine) Proxy.newProxyInstance(
-                Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, (proxy, method, asked) -> {
+                Engine.class.getClassLoader(), new Class<?>[] {Engine.class}, (proxy, method, requested) -> {
                     assertThat(method.getName()).isEqualTo("ledger");
                     return ledger;
                 });
         GenericWebApplicationContext web = new GenericWebApplicationContext();
         web.registerBean(
-                LogApi.class,
-                () -> new LogApi(engine, GivenShards.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"))));
+                PublicLogController.class,
+                () -> new PublicLogController(engine, FakeShardRegistry.only(engine), new LogKeyFile(temp.resolve("data/log.vkey"))));
         tomcat = new Tomcat();
         tomcat.setBaseDir(temp.resolve("tomcat").toString());
         tomcat.setPort(0);
@@ -144,7 +144,7 @@ class MirroredLogIT {
             UUID id = UUID.randomUUID();
             try {
                 ledger.append(
-                        new Entry(id, ("{\"id\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8), new byte[0]),
+                        new LedgerEntry(id, ("{\"id\":\"" + id + "\"}").getBytes(StandardCharsets.UTF_8), new byte[0]),
                         ledger.writableTerm().orElse(0L));
             } catch (LedgerException busy) {
                 assertThat(busy).isNotInstanceOf(LedgerException.DamagedStore.class);
@@ -163,17 +163,17 @@ class MirroredLogIT {
     }
 
     @AfterEach
-    void tellTheTruthAgain() {
-        server.tell(new LyingLedger.Lie() {});
+    void resetTampering() {
+        server.setTampering(new TamperingLedgerProxy.Tampering() {});
     }
 
     @Test
-    void theWholeLogIsMirroredAndProvenAndGoesOnFromWhatWasShown() throws Exception {
+    void wholeLogIsMirroredAndProvenAndContinuesFromWhatWasShown() throws Exception {
         Path mirror = temp.resolve("mirror");
-        GoMirror.Outcome first = mirror(mirror, witnesses());
-        System.out.print("MirroredLogIT: " + first.said());
-        assertThat(first.status()).as(first.said()).isZero();
-        assertThat(first.said())
+        GoMirrorClient.Outcome first = mirror(mirror, witnesses());
+        System.out.print("MirroredLogIT: " + first.output());
+        assertThat(first.status()).as(first.output()).isZero();
+        assertThat(first.output())
                 .startsWith(ORIGIN + ": 3 signatures, ")
                 .contains(", " + PROVEN + " proven, " + SIZES + " older sizes; grown to ");
         assertThat(mirror.resolve("tile/1/000"))
@@ -183,49 +183,49 @@ class MirroredLogIT {
     }
 
     @Test
-    void aFlippedBitInATileOrABundleIsRefused() throws Exception {
+    void flippedBitInATileOrABundleIsRejected() throws Exception {
         for (int level : new int[] {0, 1}) {
             long place = level == 0 ? random.nextInt(LEAVES / 256) : 0;
-            refused("tile/" + level + "/", new LyingLedger.Lie() {
+            assertFreshMirrorRejects("tile/" + level + "/", new TamperingLedgerProxy.Tampering() {
                 @Override
-                public byte[] tile(int asked, long index, int width, byte[] truth) {
-                    return asked == level && index == place ? flipped(truth) : truth;
+                public byte[] tile(int requested, long index, int width, byte[] original) {
+                    return requested == level && index == place ? flipBit(original) : original;
                 }
             });
         }
         int bundle = random.nextInt(LEAVES / 256);
         // a flip in an entry changes the root; a flip in a length makes the bundle malformed
-        refused("entries", new LyingLedger.Lie() {
+        assertFreshMirrorRejects("entries", new TamperingLedgerProxy.Tampering() {
             @Override
-            public byte[] entries(long index, int width, byte[] truth) {
-                return index == bundle ? flipped(truth) : truth;
+            public byte[] entries(long index, int width, byte[] original) {
+                return index == bundle ? flipBit(original) : original;
             }
         });
     }
 
     @Test
-    void anotherRootIsRefusedWhoeverSignedIt() throws Exception {
-        refused("checkpoint: invalid signature for key", altered(3, line -> "A".repeat(43) + "="));
-        LogKey key = LogKey.open(temp.resolve("data/voter-1/keys/log.p12"), ORIGIN);
+    void anotherRootIsRejectedWhoeverSignedIt() throws Exception {
+        assertFreshMirrorRejects("checkpoint: invalid signature for key", alteringLine(3, line -> "A".repeat(43) + "="));
+        LogSigningKeys key = LogSigningKeys.open(temp.resolve("data/voter-1/keys/log.p12"), ORIGIN);
         Checkpoint other;
         try (LogStore small = LogStore.open(temp.resolve("small"))) {
             small.append(new UUID(0, 0), 1, 0, new byte[] {1}, new byte[0]);
-            other = key.sign(new Head(LEAVES, small.head().root()), NOW);
+            other = key.sign(new TreeHead(LEAVES, small.head().root()), NOW);
         }
-        assertRefused("the entries do not lead to the signed root", NO_WITNESSES, temp.resolve("signed"), shows(other));
+        assertRejected("the entries do not lead to the signed root", NO_WITNESSES, temp.resolve("signed"), servingCheckpoint(other));
     }
 
     @Test
-    void aCheckpointThatAWitnessDidNotSignIsRefused() throws Exception {
-        refused("checkpoint: invalid signature for key", new LyingLedger.Lie() {
+    void checkpointThatAWitnessDidNotSignIsRejected() throws Exception {
+        assertFreshMirrorRejects("checkpoint: invalid signature for key", new TamperingLedgerProxy.Tampering() {
             @Override
-            public Checkpoint published(Checkpoint truth) {
+            public Checkpoint published(Checkpoint original) {
                 // corrupt the last line, which is a witness's signature
-                int at = truth.note().length() - 20;
-                char wrong = truth.note().charAt(at) == 'A' ? 'B' : 'A';
+                int at = original.note().length() - 20;
+                char wrong = original.note().charAt(at) == 'A' ? 'B' : 'A';
                 return with(
-                        truth,
-                        truth.note().substring(0, at) + wrong + truth.note().substring(at + 1));
+                        original,
+                        original.note().substring(0, at) + wrong + original.note().substring(at + 1));
             }
         });
     }
@@ -234,26 +234,26 @@ class MirroredLogIT {
      * Both are self-consistent and signed by the log's key; only a client with an earlier checkpoint can detect them.
      */
     @Test
-    void aSecondLogUnderTheSameNameAndAnOlderStateAreRefused() throws Exception {
-        Path kept = temp.resolve("kept");
-        assertThat(mirror(kept, witnesses()).status()).isZero();
-        LogKey key = LogKey.open(temp.resolve("data/voter-1/keys/log.p12"), ORIGIN);
+    void secondLogUnderTheSameNameAndAnOlderStateAreRejected() throws Exception {
+        Path previous = temp.resolve("kept");
+        assertThat(mirror(previous, witnesses()).status()).isZero();
+        LogSigningKeys key = LogSigningKeys.open(temp.resolve("data/voter-1/keys/log.p12"), ORIGIN);
         try (LogStore other = LogStore.open(temp.resolve("other"))) {
             Checkpoint older = key.sign(other.head(), NOW);
-            assertRefused("the log went back", NO_WITNESSES, onlyCheckpoint(kept, "back"), shows(older));
-            long size = awaitGrowthBeyond(kept);
+            assertRejected("the log went back", NO_WITNESSES, onlyCheckpoint(previous, "back"), servingCheckpoint(older));
+            long size = awaitGrowthBeyond(previous);
             for (long i = other.head().size(); i < size; i++) {
-                other.copy(new UUID(7, i), 1, new byte[] {'x'}, new byte[0]);
+                other.appendCopy(new UUID(7, i), 1, new byte[] {'x'}, new byte[0]);
             }
             Checkpoint split = key.sign(other.head(), NOW);
-            assertRefused("consistency", NO_WITNESSES, onlyCheckpoint(kept, "split"), new LyingLedger.Lie() {
+            assertRejected("consistency", NO_WITNESSES, onlyCheckpoint(previous, "split"), new TamperingLedgerProxy.Tampering() {
                 @Override
-                public byte[] tile(int level, long index, int width, byte[] truth) {
+                public byte[] tile(int level, long index, int width, byte[] original) {
                     return other.tile(level, index, width);
                 }
 
                 @Override
-                public Checkpoint published(Checkpoint truth) {
+                public Checkpoint published(Checkpoint original) {
                     return split;
                 }
             });
@@ -261,9 +261,9 @@ class MirroredLogIT {
     }
 
     private static long awaitGrowthBeyond(Path mirror) throws Exception {
-        long kept =
+        long previous =
                 Long.parseLong(Files.readAllLines(mirror.resolve("checkpoint")).get(1));
-        while (quorum.ledger().head().size() <= kept) {
+        while (quorum.ledger().head().size() <= previous) {
             LockSupport.parkNanos(5_000_000);
         }
         return quorum.ledger().head().size();
@@ -275,32 +275,32 @@ class MirroredLogIT {
                 .getParent();
     }
 
-    private static LyingLedger.Lie shows(Checkpoint checkpoint) {
-        return new LyingLedger.Lie() {
+    private static TamperingLedgerProxy.Tampering servingCheckpoint(Checkpoint checkpoint) {
+        return new TamperingLedgerProxy.Tampering() {
             @Override
-            public Checkpoint published(Checkpoint truth) {
+            public Checkpoint published(Checkpoint original) {
                 return checkpoint;
             }
         };
     }
 
-    private static LyingLedger.Lie altered(int line, UnaryOperator<String> change) {
-        return new LyingLedger.Lie() {
+    private static TamperingLedgerProxy.Tampering alteringLine(int line, UnaryOperator<String> change) {
+        return new TamperingLedgerProxy.Tampering() {
             @Override
-            public Checkpoint published(Checkpoint truth) {
-                String[] lines = truth.note().split("\n", -1);
+            public Checkpoint published(Checkpoint original) {
+                String[] lines = original.note().split("\n", -1);
                 lines[line - 1] = change.apply(lines[line - 1]);
-                return with(truth, String.join("\n", lines));
+                return with(original, String.join("\n", lines));
             }
         };
     }
 
-    private static Checkpoint with(Checkpoint truth, String note) {
-        return new Checkpoint(truth.origin(), truth.head(), truth.signedAt(), note);
+    private static Checkpoint with(Checkpoint original, String note) {
+        return new Checkpoint(original.origin(), original.head(), original.signedAt(), note);
     }
 
-    private byte[] flipped(byte[] truth) {
-        byte[] altered = truth.clone();
+    private byte[] flipBit(byte[] original) {
+        byte[] altered = original.clone();
         altered[random.nextInt(altered.length)] ^= (byte) (1 << random.nextInt(8));
         return altered;
     }
@@ -311,20 +311,20 @@ class MirroredLogIT {
                 .toList();
     }
 
-    private static void refused(String why, LyingLedger.Lie lie) throws Exception {
-        assertRefused(why, witnesses(), temp.resolve("lied-to-" + UUID.randomUUID()), lie);
+    private static void assertFreshMirrorRejects(String reason, TamperingLedgerProxy.Tampering tampering) throws Exception {
+        assertRejected(reason, witnesses(), temp.resolve("lied-to-" + UUID.randomUUID()), tampering);
     }
 
-    private static void assertRefused(String why, List<String> witnesses, Path folder, LyingLedger.Lie lie)
+    private static void assertRejected(String reason, List<String> witnesses, Path directory, TamperingLedgerProxy.Tampering tampering)
             throws Exception {
-        server.tell(lie);
-        GoMirror.Outcome outcome = mirror(folder, witnesses);
-        assertThat(outcome.status()).as(outcome.said()).isEqualTo(1);
-        assertThat(outcome.said()).startsWith("refused: ").contains(why);
-        System.out.print("MirroredLogIT: " + outcome.said());
+        server.setTampering(tampering);
+        GoMirrorClient.Outcome outcome = mirror(directory, witnesses);
+        assertThat(outcome.status()).as(outcome.output()).isEqualTo(1);
+        assertThat(outcome.output()).startsWith("refused: ").contains(reason);
+        System.out.print("MirroredLogIT: " + outcome.output());
     }
 
-    private static GoMirror.Outcome mirror(Path folder, List<String> witnesses) throws Exception {
-        return go.mirror(address, quorum.verifierKey(), folder, seed, PROVEN, SIZES, witnesses);
+    private static GoMirrorClient.Outcome mirror(Path directory, List<String> witnesses) throws Exception {
+        return go.mirror(address, quorum.verifierKey(), directory, seed, PROVEN, SIZES, witnesses);
     }
 }

@@ -19,7 +19,7 @@ class CaseFormTest {
               {"type":"textfield","key":"holder"}]}]}""";
 
     /** A form that is not attached to a page and needs no translations. */
-    private static final class Untranslated extends CaseForm {
+    private static final class UntranslatedForm extends CaseForm {
         private static final long serialVersionUID = 1;
 
         @Override
@@ -29,8 +29,8 @@ class CaseFormTest {
     }
 
     @Test
-    void aListThatWasEmptiedOnTheScreenReachesTheEngineAsAnEmptyOne() {
-        CaseForm form = new Untranslated();
+    void listThatWasEmptiedOnTheScreenReachesTheEngineAsAnEmptyOne() {
+        CaseForm form = new UntranslatedForm();
         form.show(FORM, Map.of("holders", List.of(Map.of("holder", "李"))), Map.of(), false);
         List<Submission> received = new ArrayList<>();
         form.onSubmit(received::add);

@@ -1,8 +1,8 @@
 package org.chancery.console.verify;
 
-import static org.chancery.console.verify.GenuineCertificates.file;
-import static org.chancery.console.verify.GenuineCertificates.json;
-import static org.chancery.console.verify.GenuineCertificates.signed;
+import static org.chancery.console.verify.CaseCertificatesFixture.file;
+import static org.chancery.console.verify.CaseCertificatesFixture.json;
+import static org.chancery.console.verify.CaseCertificatesFixture.sign;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -13,13 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.chancery.ledger.FindingMark;
-import org.chancery.ledger.log.SigningKey;
+import org.chancery.ledger.FindingFingerprint;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.CaseCertificateNote;
-import org.chancery.ledger.verify.CertificateVerifier;
-import org.chancery.ledger.verify.CertificateVerifier.Outcome;
+import org.chancery.ledger.verify.CaseCertificateVerifier;
+import org.chancery.ledger.verify.CaseCertificateVerifier.Outcome;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.SealPolicy;
+import org.chancery.ledger.verify.CertificationPolicy;
 import org.chancery.ledger.verify.SignedNote;
 import org.chancery.ledger.verify.VerifierKey;
 
@@ -31,36 +31,36 @@ final class ForgedCertificates {
 
     private static final int FLIPS = 250;
 
-    private final GenuineCertificates genuine;
-    private final GenuineCertificates foreign;
-    private final SigningKey before;
-    private final SealPolicy policy;
+    private final CaseCertificatesFixture genuine;
+    private final CaseCertificatesFixture foreign;
+    private final FileSigningKey previousKey;
+    private final CertificationPolicy policy;
     private final Random random;
     private final List<byte[]> bases;
-    private final List<Forgery> all = new ArrayList<>();
+    private final List<ForgedFile> all = new ArrayList<>();
 
-    ForgedCertificates(Path judges, Path forger, long seed) {
-        genuine = new GenuineCertificates(judges);
-        foreign = new GenuineCertificates(forger);
-        before = SigningKey.open(judges.resolve("before.p12"), "lawfulness", genuine.court.name());
-        policy = withKeyOfBefore(genuine.policy());
+    ForgedCertificates(Path witnessKeys, Path forger, long seed) {
+        genuine = new CaseCertificatesFixture(witnessKeys);
+        foreign = new CaseCertificatesFixture(forger);
+        previousKey = FileSigningKey.open(witnessKeys.resolve("before.p12"), "lawfulness", genuine.court.name());
+        policy = withPreviousKey(genuine.policy());
         random = new Random(seed);
-        bases = List.of(genuine.both("followed"), genuine.both("recorded"));
+        bases = List.of(genuine.signedByBoth("followed"), genuine.signedByBoth("recorded"));
         for (int base = 0; base < bases.size(); base++) {
-            flips(base);
-            lines(base);
-            texts(base);
-            add("nobody's signatures", base, GenuineCertificates.file(unsigned(base)));
+            addBitFlips(base);
+            addLineEdits(base);
+            addTextEdits(base);
+            add("nobody's signatures", base, CaseCertificatesFixture.file(withBlankSignatures(base)));
         }
-        signers();
-        whatSealsNothing();
+        addSignerForgeries();
+        addInsufficientCertificates();
     }
 
     /** The court has rotated its key; its certificates under the old key remain valid. */
-    private SealPolicy withKeyOfBefore(SealPolicy now) {
-        Map<String, VerifierKey> judges = new LinkedHashMap<>(now.judges());
-        judges.put("court-before", GenuineCertificates.key(before));
-        return new SealPolicy(now.origin(), judges, now.needed());
+    private CertificationPolicy withPreviousKey(CertificationPolicy now) {
+        Map<String, VerifierKey> witnessKeys = new LinkedHashMap<>(now.witnessKeys());
+        witnessKeys.put("court-before", CaseCertificatesFixture.key(previousKey));
+        return new CertificationPolicy(now.origin(), witnessKeys, now.required());
     }
 
     /** Returns the genuine files, which certify their case. */
@@ -68,7 +68,7 @@ final class ForgedCertificates {
         return bases;
     }
 
-    List<Forgery> all() {
+    List<ForgedFile> all() {
         return all;
     }
 
@@ -77,9 +77,9 @@ final class ForgedCertificates {
     }
 
     /** Returns the command-line verifier's verdict on the file as one word. */
-    String word(byte[] file) {
-        return switch (new CertificateVerifier(policy).verify(file)) {
-            case Outcome.Genuine found -> found.sealing().isSealed() ? "sealed" : "open";
+    String cliVerdict(byte[] file) {
+        return switch (new CaseCertificateVerifier(policy).verify(file)) {
+            case Outcome.Genuine found -> found.status().isCertified() ? "sealed" : "open";
             case Outcome.Altered altered -> "altered";
             case Outcome.UnknownSigner unknown -> "unknown";
             case Outcome.Mixed mixed -> "mixed";
@@ -89,7 +89,7 @@ final class ForgedCertificates {
 
     private void add(String name, int base, byte[] file) {
         if (!Arrays.equals(file, bases.get(base))) {
-            all.add(new Forgery(name + " of " + base, base, file));
+            all.add(new ForgedFile(name + " of " + base, base, file));
         }
     }
 
@@ -97,7 +97,7 @@ final class ForgedCertificates {
         return new String(bases.get(base), StandardCharsets.UTF_8);
     }
 
-    private void flips(int base) {
+    private void addBitFlips(int base) {
         for (int i = 0; i < FLIPS; i++) {
             byte[] flipped = bases.get(base).clone();
             int at = random.nextInt(flipped.length);
@@ -109,24 +109,24 @@ final class ForgedCertificates {
         }
     }
 
-    private void lines(int base) {
+    private void addLineEdits(int base) {
         List<String> lines = List.of(text(base).split("(?<=\n)"));
         for (int i = 0; i < lines.size(); i++) {
             List<String> changed = new ArrayList<>(lines);
             changed.remove(i);
-            add("line " + i + " dropped", base, Signers.utf8(String.join("", changed)));
+            add("line " + i + " dropped", base, CheckpointSignersFixture.utf8(String.join("", changed)));
             changed.add(i, lines.get(i));
             changed.add(i, lines.get(i));
-            add("line " + i + " doubled", base, Signers.utf8(String.join("", changed)));
+            add("line " + i + " doubled", base, CheckpointSignersFixture.utf8(String.join("", changed)));
             changed = new ArrayList<>(lines);
             int j = random.nextInt(lines.size());
             changed.set(i, lines.get(j));
             changed.set(j, lines.get(i));
-            add("lines " + i + " and " + j + " swapped", base, Signers.utf8(String.join("", changed)));
+            add("lines " + i + " and " + j + " swapped", base, CheckpointSignersFixture.utf8(String.join("", changed)));
         }
     }
 
-    private void texts(int base) {
+    private void addTextEdits(int base) {
         for (String[] change : new String[][] {
             {"\"verdict\":\"recorded\"", "\"verdict\":\"followed\""},
             {"\"case\":\"c-est-1\"", "\"case\":\"c-est-2\""},
@@ -135,44 +135,44 @@ final class ForgedCertificates {
             {"\"size\":12", "\"size\":13"},
             {"2026-11-24", "2026-11-25"},
             {"\"process\":\"est\"", "\"process\":\"tse\""},
-            {Signers.ORIGIN, "chancery.example/side"},
+            {CheckpointSignersFixture.ORIGIN, "chancery.example/side"},
             {"certificate v1", "certificate v2"},
             {"\"v\":1", "\"v\":2"},
             {"case-certificate", "case-certificat"},
-            {GenuineCertificates.DEVIATION, ""},
+            {CaseCertificatesFixture.DEVIATION, ""},
             {"court.example", "audit.example"},
             {"\n", "\r\n"},
             {"{\"case\"", " {\"case\""}
         }) {
-            add(change[0] + " > " + change[1], base, Signers.utf8(text(base).replace(change[0], change[1])));
+            add(change[0] + " > " + change[1], base, CheckpointSignersFixture.utf8(text(base).replace(change[0], change[1])));
         }
-        add("a byte order mark", base, Signers.utf8("\ufeff" + text(base)));
-        add("an empty line behind", base, Signers.utf8(text(base) + "\n"));
-        add("no last newline", base, Signers.utf8(text(base).stripTrailing()));
+        add("a byte order mark", base, CheckpointSignersFixture.utf8("\ufeff" + text(base)));
+        add("an empty line behind", base, CheckpointSignersFixture.utf8(text(base) + "\n"));
+        add("no last newline", base, CheckpointSignersFixture.utf8(text(base).stripTrailing()));
         add("nothing", base, new byte[0]);
         add("twice", base, file(text(base), text(base)));
     }
 
     /** Keeps the signature lines but blanks the signature values. */
-    private String unsigned(int base) {
+    private String withBlankSignatures(int base) {
         return text(base).replaceAll("(?m)^(\u2014 \\S+ \\S{6})\\S+$", "$1" + "A".repeat(85) + "=");
     }
 
-    private void signers() {
+    private void addSignerForgeries() {
         String json = json("followed", 9);
-        String ours = signed(genuine.court, json);
-        String theirs = signed(foreign.audit, json);
+        String ours = sign(genuine.court, json);
+        String theirs = sign(foreign.audit, json);
         add("a thief's key of the same name", 0, file(ours, theirs));
-        add("thieves alone", 0, foreign.both("followed"));
+        add("thieves alone", 0, foreign.signedByBoth("followed"));
         add("one judge twice", 0, file(ours, ours));
         add(
                 "one judge twice, later",
                 0,
-                file(ours, signed(genuine.court, GenuineCertificates.SIGNED.plusSeconds(9), json)));
+                file(ours, sign(genuine.court, CaseCertificatesFixture.SIGNED.plusSeconds(9), json)));
         SignedNote note = note(ours);
         byte[] foreignBytes = note(theirs).signatures().getFirst().bytes();
-        int court = GenuineCertificates.key(genuine.court).keyId();
-        int audit = GenuineCertificates.key(genuine.audit).keyId();
+        int court = CaseCertificatesFixture.key(genuine.court).keyId();
+        int audit = CaseCertificatesFixture.key(genuine.audit).keyId();
         add(
                 "a thief's signature under the judge's id",
                 0,
@@ -183,7 +183,7 @@ final class ForgedCertificates {
         SignedNote.Signature more = new SignedNote.Signature(genuine.audit.name(), audit, own);
         add("signed by two at once", 0, file(ours + more.line()));
         add("signed twice by one", 0, file(ours + note.signatures().getFirst().line()));
-        add("a receipt", 0, Signers.utf8("chancery receipt v2\n"));
+        add("a receipt", 0, CheckpointSignersFixture.utf8("chancery receipt v2\n"));
     }
 
     private static String line(SignedNote note, String name, int id, byte[] bytes) {
@@ -199,31 +199,31 @@ final class ForgedCertificates {
     }
 
     /** These are signed with the witnesses' genuine keys. */
-    private void whatSealsNothing() {
-        String followed = signed(genuine.court, json("followed", 9));
+    private void addInsufficientCertificates() {
+        String followed = sign(genuine.court, json("followed", 9));
         add("one of two", 0, file(followed));
-        add("one witness under both its keys", 0, file(followed, signed(before, json("followed", 9))));
-        String later = signed(genuine.court, GenuineCertificates.SIGNED.plusSeconds(9), json("not-judged", 9));
-        String other = signed(genuine.audit, json("followed", 9));
-        add("a newer doubt under its new key", 0, file(signed(before, json("followed", 9)), later, other));
-        add("deviated", 0, genuine.both("deviated"));
-        add("not judged", 0, genuine.both("not-judged"));
-        add("disputed", 0, file(followed, signed(genuine.audit, json("deviated", 9))));
-        add("one not judged", 0, file(followed, signed(genuine.audit, json("not-judged", 9))));
+        add("one witness under both its keys", 0, file(followed, sign(previousKey, json("followed", 9))));
+        String later = sign(genuine.court, CaseCertificatesFixture.SIGNED.plusSeconds(9), json("not-judged", 9));
+        String other = sign(genuine.audit, json("followed", 9));
+        add("a newer doubt under its new key", 0, file(sign(previousKey, json("followed", 9)), later, other));
+        add("deviated", 0, genuine.signedByBoth("deviated"));
+        add("not judged", 0, genuine.signedByBoth("not-judged"));
+        add("disputed", 0, file(followed, sign(genuine.audit, json("deviated", 9))));
+        add("one not judged", 0, file(followed, sign(genuine.audit, json("not-judged", 9))));
         add(
                 "another case",
                 0,
-                file(followed, signed(genuine.audit, json("followed", 9).replace("c-est-1", "c-est-2"))));
-        add("another last entry", 0, file(followed, signed(genuine.audit, json("followed", 10))));
-        add("an entry after what one has judged", 0, file(followed, signed(genuine.audit, json("followed", 14))));
+                file(followed, sign(genuine.audit, json("followed", 9).replace("c-est-1", "c-est-2"))));
+        add("another last entry", 0, file(followed, sign(genuine.audit, json("followed", 10))));
+        add("an entry after what one has judged", 0, file(followed, sign(genuine.audit, json("followed", 14))));
         add(
                 "another model",
                 0,
-                file(followed, signed(genuine.audit, json("followed", 9).replace("\"version\":3", "\"version\":4"))));
+                file(followed, sign(genuine.audit, json("followed", 9).replace("\"version\":3", "\"version\":4"))));
         add(
                 "another log",
                 0,
-                file(followed, signed(genuine.audit, json("followed", 9).replace(Signers.ORIGIN, "other.example"))));
+                file(followed, sign(genuine.audit, json("followed", 9).replace(CheckpointSignersFixture.ORIGIN, "other.example"))));
         for (String broken : List.of(
                 json("followed", 9).replace("\"last\":9", "\"last\":-9"),
                 json("followed", 9).replace("\"last\":9", "\"last\":\"9\""),
@@ -242,15 +242,15 @@ final class ForgedCertificates {
                 "[]",
                 "null",
                 "{")) {
-            add("signed, but none: " + broken, 0, file(followed, signed(genuine.audit, broken)));
+            add("signed, but none: " + broken, 0, file(followed, sign(genuine.audit, broken)));
         }
         String large = json("followed", 9).replace("\"size\":12", "\"size\":9007199254740993");
-        add("larger than a browser counts", 0, file(signed(genuine.court, large)));
-        add("after the year 9999", 0, file(signed(genuine.court, Instant.parse("+10000-01-01T00:00:00Z"), large)));
+        add("larger than a browser counts", 0, file(sign(genuine.court, large)));
+        add("after the year 9999", 0, file(sign(genuine.court, Instant.parse("+10000-01-01T00:00:00Z"), large)));
         // details that are not a JSON object have no mark, even if a parser could treat them as one
         String listed = json("recorded", 9)
                 .replaceFirst("\"details\":\\{[^}]*}", "\"details\":[\"x\"]")
-                .replaceFirst("\"mark\":\"[^\"]*\"", "\"mark\":\"" + FindingMark.of(2, Map.of("0", "x")) + "\"");
-        add("details without names", 0, file(signed(genuine.court, listed), signed(genuine.audit, listed)));
+                .replaceFirst("\"mark\":\"[^\"]*\"", "\"mark\":\"" + FindingFingerprint.of(2, Map.of("0", "x")) + "\"");
+        add("details without names", 0, file(sign(genuine.court, listed), sign(genuine.audit, listed)));
     }
 }

@@ -17,18 +17,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.chancery.ledger.CasePage;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.log.Receipts;
-import org.chancery.ledger.log.SigningKey;
+import org.chancery.ledger.log.ReceiptFactory;
+import org.chancery.ledger.log.FileSigningKey;
 import org.chancery.ledger.verify.KeyEvent;
 import org.chancery.ledger.verify.KeyHistory;
-import org.chancery.ledger.verify.KeyOrders;
+import org.chancery.ledger.verify.KeyChangeRecordFixture;
 import org.chancery.ledger.verify.MalformedTextException;
-import org.chancery.ledger.verify.Officers;
+import org.chancery.ledger.verify.KeyOfficers;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.ledger.verify.VerifierKey;
 import org.chancery.ledger.verify.WitnessPolicy;
 import org.chancery.testkit.Requires;
@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag(Suite.FAULTS)
 class LogKeysBrowserIT {
 
-    private static final String ORIGIN = Signers.ORIGIN;
+    private static final String ORIGIN = CheckpointSignersFixture.ORIGIN;
     private static final String MISSING = "missing";
 
     /** Evaluates all vectors, caching the trust computation for identical inputs. */
@@ -72,15 +72,15 @@ class LogKeysBrowserIT {
         """;
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
-    private static StrangersBrowser browser;
-    private static List<KeyQuestions.Question> questions;
+    private static VerifierBrowserFixture browser;
+    private static List<LogKeyVectors.KeyVector> vectors;
 
     @BeforeAll
-    static void ask() throws GeneralSecurityException, IOException, MalformedTextException {
-        questions = KeyQuestions.all(folder);
-        browser = new StrangersBrowser();
+    static void generateVectors() throws GeneralSecurityException, IOException, MalformedTextException {
+        vectors = LogKeyVectors.all(directory);
+        browser = new VerifierBrowserFixture();
         browser.serveScreen("/en", "en", "UTC");
     }
 
@@ -90,9 +90,9 @@ class LogKeysBrowserIT {
     }
 
     @Test
-    void theQuestionsHaveEveryAnswer() {
-        assertThat(questions.stream()
-                        .map(KeyQuestions.Question::verdict)
+    void questionsHaveEveryAnswer() {
+        assertThat(vectors.stream()
+                        .map(LogKeyVectors.KeyVector::verdict)
                         .map(verdict -> verdict.replaceFirst("unordered \\d+", "unordered"))
                         .collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder(
@@ -102,65 +102,65 @@ class LogKeysBrowserIT {
                         "unordered",
                         "unwitnessed",
                         "ended ",
-                        "ended " + KeyQuestions.THEFT,
-                        "ended " + KeyQuestions.EARLIER,
-                        "ended " + KeyQuestions.WITHIN_A_SECOND);
-        assertThat(questions.stream().map(KeyQuestions.Question::answer).collect(Collectors.joining("\n")))
+                        "ended " + LogKeyVectors.THEFT,
+                        "ended " + LogKeyVectors.EARLIER,
+                        "ended " + LogKeyVectors.WITHIN_A_SECOND);
+        assertThat(vectors.stream().map(LogKeyVectors.KeyVector::expected).collect(Collectors.joining("\n")))
                 .contains(" ordered auditor.example,clerk.example", " claimed ", " unordered auditor.example");
-        System.out.println("LogKeysBrowserIT: " + questions.size() + " questions");
+        System.out.println("LogKeysBrowserIT: " + vectors.size() + " questions");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain.test", "secure.test"})
-    void theBrowserAnswersAsTheOfflineVerifierDoes(String host) {
-        try (Page page = browser.program(host)) {
+    void browserAnswersAsTheOfflineVerifierDoes(String host) {
+        try (Page page = browser.openScriptPage(host)) {
             List<?> answers = (List<?>) page.evaluate(
                     RUN,
-                    questions.stream()
-                            .map(question -> Map.of(
-                                    "trust", question.trust(),
-                                    "history", question.history(),
-                                    "officers", question.officers(),
-                                    "receipt", question.receipt()))
+                    vectors.stream()
+                            .map(vector -> Map.of(
+                                    "trust", vector.trust(),
+                                    "history", vector.history(),
+                                    "officers", vector.officers(),
+                                    "receipt", vector.receipt()))
                             .toList());
-            assertThat(answers).hasSameSizeAs(questions);
-            for (int i = 0; i < questions.size(); i++) {
+            assertThat(answers).hasSameSizeAs(vectors);
+            for (int i = 0; i < vectors.size(); i++) {
                 assertThat(answers.get(i))
-                        .as(questions.get(i).what())
-                        .isEqualTo(questions.get(i).answer());
+                        .as(vectors.get(i).description())
+                        .isEqualTo(vectors.get(i).expected());
             }
         }
     }
 
     /** The page is created after a key rotation and opened offline by a user who has the old key. */
     @Test
-    void aPageByItselfKnowsItsKeysAndLearnsTheRestFromAFile() throws Exception {
-        Signers before = Signers.fresh(folder.resolve("page"), ORIGIN);
-        LogKey next = LogKey.open(folder.resolve("page-next.p12"), ORIGIN);
-        SigningKey clerk = SigningKey.open(folder.resolve("page-clerk.p12"), "officer", "clerk.example");
+    void pageByItselfKnowsItsKeysAndLearnsTheRestFromAFile() throws Exception {
+        CheckpointSignersFixture before = CheckpointSignersFixture.generate(directory.resolve("page"), ORIGIN);
+        LogSigningKeys next = LogSigningKeys.open(directory.resolve("page-next.p12"), ORIGIN);
+        FileSigningKey clerk = FileSigningKey.open(directory.resolve("page-clerk.p12"), "officer", "clerk.example");
         List<KeyEvent> added = List.of(new KeyEvent.Added(next.verifierKey(), before.logKey()));
-        List<KeyEvent> theft = List.of(new KeyEvent.Compromised(next.verifierKey(), Signers.SIGNED));
-        try (LogStore store = LogStore.open(folder.resolve("page-store"));
-                Page page = browser.page("en", "UTC")) {
+        List<KeyEvent> theft = List.of(new KeyEvent.Compromised(next.verifierKey(), CheckpointSignersFixture.SIGNED));
+        try (LogStore store = LogStore.open(directory.resolve("page-store"));
+                Page page = browser.newPage("en", "UTC")) {
             append(store, "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}");
-            append(store, KeyOrders.record(added, KeyOrders.lines(ORIGIN, added, clerk)));
-            String bridge = Receipts.of(store, 1, before.log().sign(store.head(), Signers.SIGNED))
+            append(store, KeyChangeRecordFixture.record(added, KeyChangeRecordFixture.approvals(ORIGIN, added, clerk)));
+            String bridge = ReceiptFactory.of(store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
             KeyHistory rotated = new KeyHistory(List.of(bridge));
-            CasePage made = new CasePage(
-                    List.of(Receipts.of(store, 0, next.sign(store.head(), Signers.SIGNED))),
+            CaseProofPage made = new CaseProofPage(
+                    List.of(ReceiptFactory.of(store, 0, next.sign(store.head(), CheckpointSignersFixture.SIGNED))),
                     Optional.empty(),
                     Map.of());
             String key = next.verifierKey().text();
             Path file = Files.writeString(
-                    folder.resolve("case.html"),
+                    directory.resolve("case.html"),
                     made.html("https://a.example/verify", key, rotated.text(), ZoneOffset.UTC));
-            append(store, KeyOrders.record(theft, KeyOrders.lines(ORIGIN, theft, clerk)));
-            String told = Receipts.of(store, 2, next.sign(store.head(), Signers.SIGNED))
+            append(store, KeyChangeRecordFixture.record(theft, KeyChangeRecordFixture.approvals(ORIGIN, theft, clerk)));
+            String theftReceipt = ReceiptFactory.of(store, 2, next.sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
-            Path keys = Files.writeString(folder.resolve("log.keys"), new KeyHistory(List.of(told)).text());
+            Path keys = Files.writeString(directory.resolve("log.keys"), new KeyHistory(List.of(theftReceipt)).text());
             Path officers = Files.writeString(
-                    folder.resolve("officers.vkey"), KeyOrders.key(clerk).text() + "\n");
+                    directory.resolve("officers.vkey"), KeyChangeRecordFixture.key(clerk).text() + "\n");
 
             page.navigate(file.toUri().toString());
             page.locator("[data-verdict=done]").waitFor();
@@ -180,26 +180,26 @@ class LogKeysBrowserIT {
             // recording a theft requires two officers
             page.locator("#key-files").setInputFiles(keys);
             page.getByText("A key change that was not ordered").waitFor();
-            Path nobody = Files.writeString(
-                    folder.resolve("nobody.vkey"), before.logKey().text() + "\n");
-            page.locator("#key-files").setInputFiles(nobody);
+            Path noOfficers = Files.writeString(
+                    directory.resolve("nobody.vkey"), before.logKey().text() + "\n");
+            page.locator("#key-files").setInputFiles(noOfficers);
             page.getByText("it takes 1 officers, and none did").first().waitFor();
-            Path neither = Files.writeString(folder.resolve("neither.txt"), "chancery keys v2\n");
+            Path neither = Files.writeString(directory.resolve("neither.txt"), "chancery keys v2\n");
             page.locator("#key-files").setInputFiles(neither);
             page.getByText("Not taken into account, since this is neither").waitFor();
         }
-        Verdict offline =
-                new ReceiptVerifier(List.of(before.logKey())).verify(Files.readAllBytes(folder.resolve("case.html")));
-        assertThat(offline).isInstanceOf(Verdict.ValidCase.class);
+        ReceiptVerdict offline =
+                new ReceiptVerifier(List.of(before.logKey())).verify(Files.readAllBytes(directory.resolve("case.html")));
+        assertThat(offline).isInstanceOf(ReceiptVerdict.ValidCase.class);
     }
 
     /** Malformed or misleading files must be accepted by both verifiers or by neither. */
     @Test
     void filesOfKeysAndOfficersAreReadAlike() {
         String key =
-                LogKey.open(folder.resolve("file.p12"), ORIGIN).verifierKey().text();
-        SigningKey clerk = SigningKey.open(folder.resolve("file-clerk.p12"), "officer", "clerk.example");
-        String officer = KeyOrders.key(clerk).text();
+                LogSigningKeys.open(directory.resolve("file.p12"), ORIGIN).verifierKey().text();
+        FileSigningKey clerk = FileSigningKey.open(directory.resolve("file-clerk.p12"), "officer", "clerk.example");
+        String officer = KeyChangeRecordFixture.key(clerk).text();
         String twin = new VerifierKey("twin.example", clerk.publicKey()).text();
         String none = KeyHistory.NONE.text();
         List<List<String>> files = new ArrayList<>();
@@ -243,25 +243,25 @@ class LogKeysBrowserIT {
                 "log " + key + quorum + quorum)) {
             files.add(List.of(policy, none, ""));
         }
-        try (Page page = browser.program("plain.test")) {
+        try (Page page = browser.openScriptPage("plain.test")) {
             for (List<String> each : files) {
                 Object read = page.evaluate(
                         "async ([trust, history, officers]) =>"
                                 + " (await chancery.trusting(trust, history, officers)) !== undefined",
                         each);
-                assertThat(read).as(each.toString()).isEqualTo(isRead(each.get(0), each.get(1), each.get(2)));
+                assertThat(read).as(each.toString()).isEqualTo(isParseable(each.get(0), each.get(1), each.get(2)));
             }
         }
         assertThat(files)
-                .extracting(each -> isRead(each.get(0), each.get(1), each.get(2)))
+                .extracting(each -> isParseable(each.get(0), each.get(1), each.get(2)))
                 .contains(true, false);
     }
 
-    private static boolean isRead(String trust, String history, String officers) {
+    private static boolean isParseable(String trust, String history, String officers) {
         try {
             KeyHistory.parse(history);
             if (!officers.isEmpty()) {
-                Officers.parse(officers);
+                KeyOfficers.parse(officers);
             }
             if (trust.startsWith("log")) {
                 WitnessPolicy.parse(trust);
@@ -274,35 +274,35 @@ class LogKeysBrowserIT {
 
     /** The key history may record a theft, so a missing file must never result in 'valid'. */
     @Test
-    void theScreenSaysNothingWithoutTheHistoryOrTheOfficers() throws Exception {
-        LogKey key = LogKey.open(folder.resolve("screen.p12"), ORIGIN);
-        Path file = folder.resolve("screen.receipt");
-        try (LogStore store = LogStore.open(folder.resolve("screen-store"))) {
+    void screenSaysNothingWithoutTheHistoryOrTheOfficers() throws Exception {
+        LogSigningKeys key = LogSigningKeys.open(directory.resolve("screen.p12"), ORIGIN);
+        Path file = directory.resolve("screen.receipt");
+        try (LogStore store = LogStore.open(directory.resolve("screen-store"))) {
             append(store, "{\"kind\":\"business\",\"v\":3}");
             Files.writeString(
                     file,
-                    Receipts.of(store, 0, key.sign(store.head(), Signers.SIGNED))
+                    ReceiptFactory.of(store, 0, key.sign(store.head(), CheckpointSignersFixture.SIGNED))
                             .text());
         }
-        saysOfAValidReceipt("done", file, key, Map.of("officers.vkey", "# nobody yet\n"));
+        assertVerdictForValidReceipt("done", file, key, Map.of("officers.vkey", "# nobody yet\n"));
         for (Map<String, String> wrong : List.of(
                 Map.of("log.keys", "<!doctype html>"),
                 Map.of("log.keys", MISSING),
                 Map.of("officers.vkey", "<!doctype html>"),
                 Map.of("officers.vkey", MISSING))) {
-            saysOfAValidReceipt("problem", file, key, wrong);
+            assertVerdictForValidReceipt("problem", file, key, wrong);
         }
     }
 
     /** @param answers server responses by file name, overriding those of a node whose keys never changed */
-    private static void saysOfAValidReceipt(String verdict, Path file, LogKey key, Map<String, String> answers) {
-        try (Page page = browser.page("en", "UTC")) {
+    private static void assertVerdictForValidReceipt(String verdict, Path file, LogSigningKeys key, Map<String, String> answers) {
+        try (Page page = browser.newPage("en", "UTC")) {
             answers.forEach((name, body) -> page.route(
                     "**/" + name,
                     route -> route.fulfill(new Route.FulfillOptions()
                             .setStatus(body.equals(MISSING) ? 404 : 200)
                             .setBody(body))));
-            page.navigate(browser.address("secure.test") + "en");
+            page.navigate(browser.baseUrl("secure.test") + "en");
             page.locator("details.key-box summary").click();
             page.locator("#log-key").fill(key.verifierKey().text());
             page.locator("#receipt-file").setInputFiles(file);
@@ -315,22 +315,22 @@ class LogKeysBrowserIT {
 
     /** A page may contain receipts from before and after a key rotation. */
     @Test
-    void aPageUnderTwoKeysOfOneLogIsOfOneLog() throws Exception {
-        Signers before = Signers.fresh(folder.resolve("two"), ORIGIN);
-        LogKey next = LogKey.open(folder.resolve("two-next.p12"), ORIGIN);
+    void pageUnderTwoKeysOfOneLogIsOfOneLog() throws Exception {
+        CheckpointSignersFixture before = CheckpointSignersFixture.generate(directory.resolve("two"), ORIGIN);
+        LogSigningKeys next = LogSigningKeys.open(directory.resolve("two-next.p12"), ORIGIN);
         List<KeyEvent> added = List.of(new KeyEvent.Added(next.verifierKey(), before.logKey()));
         String business = "{\"case\":\"c\",\"kind\":\"business\",\"transitions\":[],\"v\":3}";
-        try (LogStore store = LogStore.open(folder.resolve("two-store"));
-                Page page = browser.program("plain.test")) {
+        try (LogStore store = LogStore.open(directory.resolve("two-store"));
+                Page page = browser.openScriptPage("plain.test")) {
             append(store, business);
-            append(store, KeyOrders.record(added, List.of()));
+            append(store, KeyChangeRecordFixture.record(added, List.of()));
             append(store, business);
-            String bridge = Receipts.of(store, 1, before.log().sign(store.head(), Signers.SIGNED))
+            String bridge = ReceiptFactory.of(store, 1, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED))
                     .text();
-            CasePage made = new CasePage(
+            CaseProofPage made = new CaseProofPage(
                     List.of(
-                            Receipts.of(store, 0, before.log().sign(store.head(), Signers.SIGNED)),
-                            Receipts.of(store, 2, next.sign(store.head(), Signers.SIGNED))),
+                            ReceiptFactory.of(store, 0, before.log().sign(store.head(), CheckpointSignersFixture.SIGNED)),
+                            ReceiptFactory.of(store, 2, next.sign(store.head(), CheckpointSignersFixture.SIGNED))),
                     Optional.empty(),
                     Map.of());
             String html = made.html(
@@ -338,8 +338,8 @@ class LogKeysBrowserIT {
                     before.logKey().text(),
                     new KeyHistory(List.of(bridge)).text(),
                     ZoneOffset.UTC);
-            assertThat(new ReceiptVerifier(List.of(before.logKey())).verify(Signers.utf8(html)))
-                    .isInstanceOf(Verdict.ValidCase.class);
+            assertThat(new ReceiptVerifier(List.of(before.logKey())).verify(CheckpointSignersFixture.utf8(html)))
+                    .isInstanceOf(ReceiptVerdict.ValidCase.class);
             Object verdict = page.evaluate(
                     "async ([html, key]) => { const trust = await chancery.parseTrust(key);"
                             + " const [, block] = /id=\"chancery-case\">([^<]*)</.exec(html);"
@@ -351,6 +351,6 @@ class LogKeysBrowserIT {
 
     private static void append(LogStore store, String record) {
         long index = store.head().size();
-        store.append(new UUID(5, index), 3, index, Signers.utf8(record), new byte[] {1});
+        store.append(new UUID(5, index), 3, index, CheckpointSignersFixture.utf8(record), new byte[] {1});
     }
 }

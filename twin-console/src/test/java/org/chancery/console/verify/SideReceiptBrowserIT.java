@@ -13,17 +13,17 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.chancery.ledger.Anchor;
-import org.chancery.ledger.BatchTree;
+import org.chancery.ledger.SideLedgerAnchor;
+import org.chancery.ledger.BatchMerkleTree;
 import org.chancery.ledger.Checkpoint;
-import org.chancery.ledger.Head;
-import org.chancery.ledger.Measurement;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.ReceiptReading;
 import org.chancery.ledger.Salt;
-import org.chancery.ledger.log.LogKey;
+import org.chancery.ledger.log.LogSigningKeys;
 import org.chancery.ledger.log.LogStore;
-import org.chancery.ledger.log.Receipts;
+import org.chancery.ledger.log.ReceiptFactory;
 import org.chancery.ledger.verify.ReceiptVerifier;
-import org.chancery.ledger.verify.Verdict;
+import org.chancery.ledger.verify.ReceiptVerdict;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -56,23 +56,23 @@ class SideReceiptBrowserIT {
             }""";
 
     @TempDir
-    private static Path folder;
+    private static Path directory;
 
-    private static StrangersBrowser browser;
-    private static LogKey key;
+    private static VerifierBrowserFixture browser;
+    private static LogSigningKeys key;
     private static final List<byte[]> files = new ArrayList<>();
 
-    private static final Measurement READING = new Measurement(
+    private static final ReceiptReading READING = new ReceiptReading(
             "urn:ngsi-ld:Detector:A0B0", "speed", Instant.parse("2026-11-24T01:01:07.250Z"), "42.5", 312, "trusted");
-    private static String ofReading;
+    private static String readingReceipt;
 
     @BeforeAll
-    static void make() throws IOException {
-        browser = new StrangersBrowser();
-        key = LogKey.open(folder.resolve("log.p12"), "chancery.example/main");
-        try (LogStore main = LogStore.open(folder.resolve("main"));
-                LogStore side = LogStore.open(folder.resolve("side"))) {
-            BatchTree tree = new BatchTree(new Salt(new byte[Salt.LENGTH]));
+    static void createReceipts() throws IOException {
+        browser = new VerifierBrowserFixture();
+        key = LogSigningKeys.open(directory.resolve("log.p12"), "chancery.example/main");
+        try (LogStore main = LogStore.open(directory.resolve("main"));
+                LogStore side = LogStore.open(directory.resolve("side"))) {
+            BatchMerkleTree tree = new BatchMerkleTree(new Salt(new byte[Salt.LENGTH]));
             tree.add(new byte[1]);
             tree.add(READING);
             tree.add(new byte[2]);
@@ -80,25 +80,25 @@ class SideReceiptBrowserIT {
             for (int i = 1; i < 100; i++) {
                 append(side, i, "{\"meter\":" + i + "}");
             }
-            Anchor right = new Anchor(LOG, new Head(90, side.root(90)), List.of());
-            append(main, 0, told(right));
-            append(main, 1, told(new Anchor(LOG, new Head(40, side.root(40)), List.of())));
-            append(main, 2, told(new Anchor("chancery.example/other", right.head(), List.of())));
+            SideLedgerAnchor right = new SideLedgerAnchor(LOG, new TreeHead(90, side.root(90)), List.of());
+            append(main, 0, anchorRecord(right));
+            append(main, 1, anchorRecord(new SideLedgerAnchor(LOG, new TreeHead(40, side.root(40)), List.of())));
+            append(main, 2, anchorRecord(new SideLedgerAnchor("chancery.example/other", right.head(), List.of())));
             append(main, 3, "{\"v\":3}");
-            Anchor strangers = new Anchor("other.example/readings", right.head(), List.of());
-            append(main, 4, told(strangers));
+            SideLedgerAnchor foreignAnchor = new SideLedgerAnchor("other.example/readings", right.head(), List.of());
+            append(main, 4, anchorRecord(foreignAnchor));
             Checkpoint checkpoint = key.sign(main.head(), Instant.parse("2026-11-24T01:02:03.456Z"));
-            ofReading = tree.receipt(1, READING, Receipts.ofSide(side, 0, right, Receipts.of(main, 0, checkpoint)));
+            readingReceipt = tree.receipt(1, READING, ReceiptFactory.ofSideLedger(side, 0, right, ReceiptFactory.of(main, 0, checkpoint)));
             for (int entry = 0; entry < 4; entry++) {
-                String text = Receipts.ofSide(side, 17, right, Receipts.of(main, entry, checkpoint))
+                String text = ReceiptFactory.ofSideLedger(side, 17, right, ReceiptFactory.of(main, entry, checkpoint))
                         .text();
                 files.add(text.getBytes(StandardCharsets.UTF_8));
             }
-            String stranger = Receipts.ofSide(side, 17, strangers, Receipts.of(main, 4, checkpoint))
+            String foreignReceipt = ReceiptFactory.ofSideLedger(side, 17, foreignAnchor, ReceiptFactory.of(main, 4, checkpoint))
                     .text();
-            files.add(stranger.getBytes(StandardCharsets.UTF_8));
-            Checkpoint ofShard = key.signingFor("chancery.example/east").sign(main.head(), checkpoint.signedAt());
-            String inShard = Receipts.ofSide(side, 17, right, Receipts.of(main, 0, ofShard))
+            files.add(foreignReceipt.getBytes(StandardCharsets.UTF_8));
+            Checkpoint ofShard = key.forOrigin("chancery.example/east").sign(main.head(), checkpoint.signedAt());
+            String inShard = ReceiptFactory.ofSideLedger(side, 17, right, ReceiptFactory.of(main, 0, ofShard))
                     .text();
             files.add(inShard.getBytes(StandardCharsets.UTF_8));
         }
@@ -114,8 +114,8 @@ class SideReceiptBrowserIT {
         store.append(new UUID(7, index), 1, index, record.getBytes(StandardCharsets.UTF_8), new byte[0]);
     }
 
-    private static String told(Anchor anchor) {
-        String checkpoint = anchor.told().get("checkpoint").toString().replace("\n", "\\n");
+    private static String anchorRecord(SideLedgerAnchor anchor) {
+        String checkpoint = anchor.toFields().get("checkpoint").toString().replace("\n", "\\n");
         return "{\"transitions\":[{\"checkpoint\":\"" + checkpoint + "\",\"proof\":[],\"type\":\"anchored\"}],\"v\":3}";
     }
 
@@ -124,23 +124,23 @@ class SideReceiptBrowserIT {
         browser.close();
     }
 
-    private static String said(Verdict verdict) {
+    private static String describe(ReceiptVerdict verdict) {
         return switch (verdict) {
-            case Verdict.Anchored side -> "anchored " + side.index() + " " + side.size();
-            case Verdict.Measured measured -> "measured " + measured.reading().value();
-            case Verdict.Altered altered -> "altered " + altered.what() + " " + altered.field();
-            case Verdict.Malformed malformed -> "malformed " + malformed.why() + " " + malformed.line();
-            case Verdict.UnknownSigner unknown -> "unknown  ";
+            case ReceiptVerdict.Anchored side -> "anchored " + side.index() + " " + side.size();
+            case ReceiptVerdict.Measured measured -> "measured " + measured.reading().value();
+            case ReceiptVerdict.Altered altered -> "altered " + altered.part() + " " + altered.field();
+            case ReceiptVerdict.Malformed malformed -> "malformed " + malformed.error() + " " + malformed.line();
+            case ReceiptVerdict.UnknownSigner unknown -> "unknown  ";
             default -> verdict.toString();
         };
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"plain.test", "secure.test"})
-    void bothSayTheSame(String host) {
+    void browserAndCommandAgree(String host) {
         ReceiptVerifier verifier = new ReceiptVerifier(List.of(key.verifierKey()));
         List<String> expected =
-                files.stream().map(file -> said(verifier.verify(file))).toList();
+                files.stream().map(file -> describe(verifier.verify(file))).toList();
         assertThat(expected.subList(0, 5))
                 .containsExactly(
                         "anchored 17 90",
@@ -148,42 +148,42 @@ class SideReceiptBrowserIT {
                         "altered ANCHOR " + LOG,
                         "altered ANCHOR " + LOG,
                         "altered ANCHOR other.example/readings");
-        assertThat(expected.subList(5, expected.size())).noneMatch(said -> said.startsWith("anchored"));
+        assertThat(expected.subList(5, expected.size())).noneMatch(verdict -> verdict.startsWith("anchored"));
         List<String> encoded =
                 files.stream().map(Base64.getEncoder()::encodeToString).toList();
-        Map<?, ?> told =
-                browser.ask(host, RUN, Map.of("trust", key.verifierKey().text(), "files", encoded));
-        assertThat(told.get("answers")).isEqualTo(expected);
+        Map<?, ?> result =
+                browser.evaluate(host, RUN, Map.of("trust", key.verifierKey().text(), "files", encoded));
+        assertThat(result.get("answers")).isEqualTo(expected);
     }
 
     @Test
-    void ofAReadingBothSayTheSame() {
-        List<byte[]> variants = new ArrayList<>(List.of(ofReading.getBytes(StandardCharsets.UTF_8)));
-        for (int at = 0; at < ofReading.indexOf("chancery receipt v2"); at++) {
+    void browserAndCommandAgreeOnAReading() {
+        List<byte[]> variants = new ArrayList<>(List.of(readingReceipt.getBytes(StandardCharsets.UTF_8)));
+        for (int at = 0; at < readingReceipt.indexOf("chancery receipt v2"); at++) {
             variants.add(variants.getFirst().clone());
             variants.getLast()[at] ^= 1;
         }
         ReceiptVerifier verifier = new ReceiptVerifier(List.of(key.verifierKey()));
         List<String> encoded =
                 variants.stream().map(Base64.getEncoder()::encodeToString).toList();
-        List<?> answers = (List<?>) browser.ask(
+        List<?> answers = (List<?>) browser.evaluate(
                         "secure.test", RUN, Map.of("trust", key.verifierKey().text(), "files", encoded))
                 .get("answers");
         assertThat(answers.getFirst()).isEqualTo("measured 42.5");
         assertThat(answers)
                 .isEqualTo(variants.stream()
-                        .map(file -> said(verifier.verify(file)))
+                        .map(file -> describe(verifier.verify(file)))
                         .toList());
     }
 
     @Test
-    void thePageTellsAReadingInWords() throws IOException {
+    void pageDescribesAReading() throws IOException {
         browser.serveScreen("/en", "en", "Asia/Shanghai");
-        try (Page page = browser.page("en", "UTC")) {
-            page.navigate(browser.address("secure.test") + "en");
+        try (Page page = browser.newPage("en", "UTC")) {
+            page.navigate(browser.baseUrl("secure.test") + "en");
             page.locator("details.key-box summary").click();
             page.locator("#log-key").fill(key.verifierKey().text());
-            page.locator("#receipt-file").setInputFiles(Files.writeString(folder.resolve("a.receipt"), ofReading));
+            page.locator("#receipt-file").setInputFiles(Files.writeString(directory.resolve("a.receipt"), readingReceipt));
             assertThat(page.locator("[data-verdict=done]").innerText())
                     .contains("The device urn:ngsi-ld:Detector:A0B0 reported speed = 42.5 for 24 November 2026");
         }

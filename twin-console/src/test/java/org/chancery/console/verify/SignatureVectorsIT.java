@@ -37,11 +37,11 @@ class SignatureVectorsIT {
               return { wrong, computed: computedBy() };
             }""";
 
-    private static StrangersBrowser browser;
+    private static VerifierBrowserFixture browser;
 
     @BeforeAll
     static void open() throws IOException {
-        browser = new StrangersBrowser();
+        browser = new VerifierBrowserFixture();
     }
 
     @AfterAll
@@ -56,13 +56,13 @@ class SignatureVectorsIT {
         "plain.test, bundled, p-256, 527",
         "secure.test, webcrypto, p-256, 527"
     })
-    void everyVectorIsJudgedAsItMust(String host, String computed, String algorithm, int count) throws IOException {
+    void everyVectorGivesTheExpectedResult(String host, String computed, String algorithm, int count) throws IOException {
         Path table = VECTORS.resolve(algorithm.equals("p-256") ? "ecdsa-p256.tsv" : algorithm + ".tsv");
         List<String> lines = Files.readAllLines(table).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
         assertThat(lines).hasSize(count);
-        Map<?, ?> found = browser.ask(host, RUN, Map.of("lines", lines, "algorithm", algorithm));
+        Map<?, ?> found = browser.evaluate(host, RUN, Map.of("lines", lines, "algorithm", algorithm));
         assertThat((List<?>) found.get("wrong")).isEmpty();
         assertThat(found.get("computed")).isEqualTo(computed);
     }

@@ -10,7 +10,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.chancery.ledger.CasePage;
+import org.chancery.ledger.CaseProofPage;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
@@ -42,15 +42,15 @@ class VerificationTimeIT {
             }""";
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
-    private static StrangersBrowser browser;
-    private static GenuineCase genuine;
+    private static VerifierBrowserFixture browser;
+    private static CaseReceiptsFixture genuine;
 
     @BeforeAll
     static void open() throws Exception {
-        genuine = new GenuineCase(folder);
-        browser = new StrangersBrowser();
+        genuine = new CaseReceiptsFixture(directory);
+        browser = new VerifierBrowserFixture();
     }
 
     @AfterAll
@@ -61,20 +61,20 @@ class VerificationTimeIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"plain.test", "secure.test"})
-    void aVisitorWaits(String host) {
-        measure(host, "receipt", Signers.utf8(genuine.receipts.getFirst().text()), false);
-        measure(host, "page of a case", Signers.utf8(genuine.html()), true);
+    void measuresVerificationTime(String host) {
+        measure(host, "receipt", CheckpointSignersFixture.utf8(genuine.receipts.getFirst().text()), false);
+        measure(host, "page of a case", CheckpointSignersFixture.utf8(genuine.html()), true);
     }
 
     private static void measure(String host, String what, byte[] file, boolean wholePage) {
         List<Double> times = new ArrayList<>();
         for (int i = 0; i < LOADS; i++) {
-            Map<?, ?> found = browser.ask(
+            Map<?, ?> found = browser.evaluate(
                     host,
                     CHECK,
                     Map.of(
                             "policy", genuine.signers.policy(),
-                            "shells", CasePage.shells().lines().toList(),
+                            "shells", CaseProofPage.templateHashes().lines().toList(),
                             "file", Base64.getEncoder().encodeToString(file),
                             "page", wholePage));
             assertThat(found.get("verdict")).isEqualTo("valid");

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import org.chancery.testkit.Requires;
 import org.chancery.testkit.Suite;
 import org.chancery.testkit.Tool;
-import org.chancery.twin.Forecasts.Outcome;
-import org.chancery.twin.Forecasts.Plan;
-import org.chancery.twin.Mischief;
-import org.chancery.twin.SimulatedCity.Way;
-import org.chancery.twin.Terms;
-import org.chancery.twin.Uplink.Report;
+import org.chancery.twin.TrafficForecastService.Outcome;
+import org.chancery.twin.TrafficForecastService.Plan;
+import org.chancery.twin.FaultInjection;
+import org.chancery.twin.SimulatedCity.TripType;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DeviceUplink.Report;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,12 +27,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag(Suite.INTEROP)
 class SumoTrafficTest {
 
-    private static final String SIGNAL = Terms.id(Terms.SIGNAL, "D3");
-    private static final String OTHER_SIGNAL = Terms.id(Terms.SIGNAL, "C3");
-    private static final String SIGN = Terms.id(Terms.SIGN, "A3B3");
+    private static final String SIGNAL = CityVocabulary.id(CityVocabulary.SIGNAL, "D3");
+    private static final String OTHER_SIGNAL = CityVocabulary.id(CityVocabulary.SIGNAL, "C3");
+    private static final String SIGN = CityVocabulary.id(CityVocabulary.SIGN, "A3B3");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private static Map<String, Map<String, Object>> byDevice(List<Report> reports) {
         return reports.stream().collect(Collectors.toMap(Report::device, Report::values));
@@ -47,51 +47,51 @@ class SumoTrafficTest {
 
     @Test
     void afterAnOrderADeviceSaysAtOnceWhatSumoDoes() {
-        try (Visit visit = Visit.simulated(folder, 1, true)) {
-            assertThat(byDevice(visit.seconds(1)))
+        try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory, 1, true)) {
+            assertThat(byDevice(fixture.runSeconds(1)))
                     .hasSize(300)
-                    .containsEntry(SIGNAL, Map.of(Terms.PROGRAMME, "normal"))
-                    .containsEntry(SIGN, Map.of(Terms.MESSAGE, "blank"))
-                    .containsEntry(Streets.BUS_LINE, Map.of(Terms.SERVICE, "normal"));
-            visit.town.suffer(new Mischief.Refusing(OTHER_SIGNAL));
+                    .containsEntry(SIGNAL, Map.of(CityVocabulary.PROGRAMME, "normal"))
+                    .containsEntry(SIGN, Map.of(CityVocabulary.MESSAGE, "blank"))
+                    .containsEntry(StreetGenerator.BUS_LINE, Map.of(CityVocabulary.SERVICE, "normal"));
+            fixture.simulation.inject(new FaultInjection.Rejecting(OTHER_SIGNAL));
 
-            assertThat(visit.town.order(OTHER_SIGNAL, Terms.PROGRAMME, "peak")).contains("refused");
-            assertThat(visit.town.order(SIGNAL, Terms.PROGRAMME, "off")).contains("unsupported");
-            visit.apply(Plan.C);
+            assertThat(fixture.simulation.applyCommand(OTHER_SIGNAL, CityVocabulary.PROGRAMME, "peak")).contains("refused");
+            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "off")).contains("unsupported");
+            fixture.apply(Plan.C);
 
-            assertThat(byDevice(visit.seconds(1)))
-                    .containsEntry(SIGNAL, Map.of(Terms.PROGRAMME, "peak"))
-                    .containsEntry(OTHER_SIGNAL, Map.of(Terms.PROGRAMME, "normal"))
-                    .containsEntry(SIGN, Map.of(Terms.MESSAGE, "divert"))
-                    .containsEntry(Streets.BUS_LINE, Map.of(Terms.SERVICE, "priority"));
+            assertThat(byDevice(fixture.runSeconds(1)))
+                    .containsEntry(SIGNAL, Map.of(CityVocabulary.PROGRAMME, "peak"))
+                    .containsEntry(OTHER_SIGNAL, Map.of(CityVocabulary.PROGRAMME, "normal"))
+                    .containsEntry(SIGN, Map.of(CityVocabulary.MESSAGE, "divert"))
+                    .containsEntry(StreetGenerator.BUS_LINE, Map.of(CityVocabulary.SERVICE, "priority"));
         }
     }
 
     @Test
     void busesThatAreInTheKerbLaneWhenItClosesStillArrive() {
-        try (Visit visit = Visit.simulated(folder, 1, false)) {
-            visit.seconds(1);
-            visit.apply(Plan.B);
-            visit.seconds(360);
-            visit.apply(Plan.NONE);
-            visit.seconds(300);
+        try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory, 1, false)) {
+            fixture.runSeconds(1);
+            fixture.apply(Plan.B);
+            fixture.runSeconds(360);
+            fixture.apply(Plan.NONE);
+            fixture.runSeconds(300);
 
-            assertThat(visit.town.trips())
-                    .filteredOn(it -> it.way() == Way.BUS && it.setOut().toSeconds() <= 300)
+            assertThat(fixture.simulation.trips())
+                    .filteredOn(it -> it.type() == TripType.BUS && it.departure().toSeconds() <= 300)
                     .hasSize(6)
                     .allMatch(it -> it.finished());
         }
     }
 
     @Test
-    void aForecastTellsThePlansApartAndLeavesTheTownAsItWas() {
-        try (Visit asked = Visit.simulated(folder.resolve("asked"), 2, true);
-                Visit twin = Visit.simulated(folder.resolve("twin"), 2, true)) {
-            asked.seconds(420);
-            twin.seconds(420);
+    void forecastReportsThePlansApartAndLeavesTheTownAsItWas() {
+        try (CitySimulationFixture forecasting = CitySimulationFixture.simulated(directory.resolve("asked"), 2, true);
+                CitySimulationFixture control = CitySimulationFixture.simulated(directory.resolve("twin"), 2, true)) {
+            forecasting.runSeconds(420);
+            control.runSeconds(420);
             Set<ProcessHandle> before = simulators();
 
-            List<Outcome> outcomes = asked.town.compare(Duration.ofMinutes(5));
+            List<Outcome> outcomes = forecasting.simulation.compare(Duration.ofMinutes(5));
 
             assertThat(outcomes).extracting(Outcome::plan).containsExactly(Plan.values());
             assertThat(outcomes.get(1).corridor())
@@ -99,26 +99,26 @@ class SumoTrafficTest {
             assertThat(outcomes.get(2).bus()).isLessThan(outcomes.get(1).bus());
             assertThat(outcomes.get(3).corridor()).isNotEqualTo(outcomes.get(2).corridor());
             assertThat(simulators()).isEqualTo(before);
-            assertThat(asked.seconds(90)).isEqualTo(twin.seconds(90));
+            assertThat(forecasting.runSeconds(90)).isEqualTo(control.runSeconds(90));
         }
     }
 
     @Test
-    void aSumoThatDiesIsToldOfAndStartedAnewAndNoneOutlivesTheTown() {
+    void deadSumoIsReportedAndRestartedAndNoneIsLeftRunning() {
         Set<ProcessHandle> others = simulators();
-        try (Visit visit = Visit.simulated(folder, 1, true)) {
-            visit.seconds(1);
+        try (CitySimulationFixture fixture = CitySimulationFixture.simulated(directory, 1, true)) {
+            fixture.runSeconds(1);
             simulators().stream().filter(it -> !others.contains(it)).forEach(own -> {
                 own.destroyForcibly();
                 own.onExit().join();
             });
 
-            assertThat(visit.town.order(SIGNAL, Terms.PROGRAMME, "peak")).contains("offline");
-            assertThat(visit.town.compare(Duration.ofMinutes(1))).isEmpty();
-            assertThatThrownBy(() -> visit.seconds(1))
+            assertThat(fixture.simulation.applyCommand(SIGNAL, CityVocabulary.PROGRAMME, "peak")).contains("offline");
+            assertThat(fixture.simulation.compare(Duration.ofMinutes(1))).isEmpty();
+            assertThatThrownBy(() -> fixture.runSeconds(1))
                     .isInstanceOf(UncheckedIOException.class)
                     .hasMessageContaining("SUMO has failed");
-            assertThat(visit.seconds(1)).hasSize(300);
+            assertThat(fixture.runSeconds(1)).hasSize(300);
         }
         assertThat(simulators()).isEqualTo(others);
     }

@@ -1,0 +1,17 @@
+package org.chancery.engine;
+
+import java.util.List;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+
+/** Runs deployment validation on model files without deploying them. Thread-safe. */
+public interface ModelCheckService {
+
+    /** Validates the files. Read-only; requires read access to {@link DraftService}. */
+    Result check(Actor actor, ModelFiles files);
+
+    /**
+     * @param errors findings that block deployment
+     * @param warnings findings that need review but do not block deployment
+     */
+    record Result(List<Finding> errors, List<Finding> warnings) {}
+}

@@ -1,0 +1,74 @@
+package org.chancery.engine;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Deploys and queries models: processes, decisions and forms. */
+public interface ModelService {
+
+    /** Returns the latest version of every service that an applicant may start. */
+    List<Service> services();
+
+    /** Returns all deployed process versions, newest first. */
+    List<Version> versions();
+
+    /**
+     * Validates and deploys files atomically. Any finding rejects the whole deployment, and unchanged files create no
+     * new version.
+     *
+     * @param resources content by file name: {@code .bpmn}, {@code .dmn}, {@code .form}, {@code .properties}
+     * @throws EngineException.ModelRefused with all findings
+     * @throws EngineException.NotPermitted unless the actor is an analyst or administrator and the node allows
+     *     {@linkplain EngineConfig#directDeployment direct deployments}; see {@link ReleaseService}
+     */
+    List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources);
+
+    /** Returns the BPMN 2.0 XML of a process definition. */
+    String diagram(String definitionId);
+
+    /** Returns the model file of any type with this SHA-256 (base64url, as in records). */
+    Optional<byte[]> findByHash(String sha256);
+
+    /**
+     * Returns the BPMN or DMN file with this SHA-256, if a definition was deployed from it. Public records reference
+     * these files, so anyone may read them. Forms and texts are excluded.
+     *
+     * @param sha256 unpadded base64url, as in records
+     */
+    Optional<byte[]> findPublicByHash(String sha256);
+
+    /** Returns the form-js schema for a key, as deployed with that definition. */
+    String form(String definitionId, String formKey);
+
+    /**
+     * Returns the UI texts deployed with a process.
+     *
+     * @param languageTag {@code zh-CN} or {@code en}
+     * @return text by key, such as {@code element.<id>}, {@code field.<key>} or {@code option.<key>.<value>}; empty if
+     *     none were deployed
+     */
+    default Map<String, String> texts(String definitionId, String languageTag) {
+        return Map.of();
+    }
+
+    /**
+     * A service as an applicant sees it.
+     *
+     * @param key process definition key, e.g. {@code est}
+     * @param titles title by language tag, {@code zh-CN} and {@code en}
+     * @param startForm key of its start form
+     */
+    record Service(
+            String key,
+            String definitionId,
+            int version,
+            Map<String, String> titles,
+            Map<String, String> summaries,
+            String startForm) {}
+
+    /** A deployed process version. {@code sha256} is the base64url hash of its BPMN file, as in records. */
+    record Version(
+            String key, String definitionId, int version, String sha256, Instant deployedAt, String deployedBy) {}
+}

@@ -1,0 +1,21 @@
+package org.chancery.engine;
+
+/**
+ * Adds side ledgers for high-volume data such as readings. Each addition is a ledger record. Side ledgers are read and
+ * written through {@link org.chancery.ledger.SideLedgerService}.
+ */
+public interface SideLedgerAdminService {
+
+    /** The city twin's journal. It is the only side ledger that {@link CityServices#TWIN} may add itself. */
+    String READINGS = "readings";
+
+    /**
+     * Adds a side ledger, which all nodes start within a second or two. Does nothing if it already exists.
+     *
+     * @param name see {@link org.chancery.ledger.SideLedgerService#NAME_PATTERN}
+     * @throws EngineException.NotPermitted if the actor is not an administrator or the name is invalid; nothing is
+     *     recorded
+     * @throws EngineException.NoQuorum if no majority of nodes could start it now
+     */
+    void add(Actor actor, String name);
+}

@@ -1,0 +1,56 @@
+package org.chancery.engine;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The services that analysts use to change a service's rules. All operate on {@link ModelFiles} from a draft or a
+ * deployed version. As in {@link BackOfficeServices}, {@linkplain Command commands} are forwarded to the leader.
+ */
+public record WorkbenchServices(
+        DraftService drafts,
+        ModelCheckService checks,
+        ModelDiffService diffs,
+        ScenarioService scenarios,
+        BacktestService backtests,
+        ReleaseService releases,
+        ProcessMiningService processMining) {
+
+    /** Returns a copy with each service wrapped by the decorator. */
+    public WorkbenchServices decorate(BackOfficeServices.Decorator decorator) {
+        return new WorkbenchServices(
+                decorator.wrap(DraftService.class, drafts),
+                decorator.wrap(ModelCheckService.class, checks),
+                decorator.wrap(ModelDiffService.class, diffs),
+                decorator.wrap(ScenarioService.class, scenarios),
+                decorator.wrap(BacktestService.class, backtests),
+                decorator.wrap(ReleaseService.class, releases),
+                decorator.wrap(ProcessMiningService.class, processMining));
+    }
+
+    /**
+     * Collects the evidence for a {@linkplain ReleaseService#propose proposal}. Validates the revision, compares it
+     * with its base, runs its scenarios unless it has errors, and includes any backtest finished on this node. Takes
+     * seconds.
+     */
+    public ReleaseService.Evidence collectEvidence(Actor actor, ModelRevisionRef.DraftRevision revision) {
+        ModelFiles files = drafts.files(actor, revision);
+        ModelFiles base = drafts.baseFiles(actor, revision.draft());
+        ModelCheckService.Result checkResult = checks.check(actor, files);
+        boolean runnable =
+                checkResult.errors().isEmpty() && !files.filterBySuffix(ModelFiles.SCENARIO).isEmpty();
+        List<ScenarioService.Result> results = runnable ? scenarios.run(actor, files).results() : List.of();
+        return new ReleaseService.Evidence(
+                revision,
+                files.hash(),
+                checkResult.errors().size(),
+                checkResult.warnings().size(),
+                diffs.compare(actor, base, files).stream()
+                        .collect(Collectors.groupingBy(
+                                ModelDiffService.Change::severity, Collectors.summingLong(ModelDiffService.Change::count))),
+                results.stream()
+                        .collect(Collectors.toMap(
+                                ScenarioService.Result::file, ScenarioService.Result::passed, Boolean::logicalAnd)),
+                backtests.findLatestSummary(actor, files));
+    }
+}

@@ -1,0 +1,96 @@
+package org.chancery.engine.admin;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.model.ProcessOutline.Step;
+
+/**
+ * Determines which elements may be mapped to which in a migration. An element that keeps its id maps to itself. Only
+ * removed elements can be mapped manually, and only to new ones.
+ */
+final class MigrationMappingRules {
+
+    private final ProcessStructure from;
+    private final ProcessStructure to;
+    private final Map<String, String> unchanged;
+    private final Map<String, String> mapped = new TreeMap<>();
+
+    /**
+     * @param unchanged the elements that map to themselves
+     * @throws NotPermitted if a manual mapping is not allowed
+     */
+    MigrationMappingRules(ProcessStructure from, ProcessStructure to, Map<String, String> unchanged, Map<String, String> renamed) {
+        this.from = from;
+        this.to = to;
+        this.unchanged = unchanged;
+        mapped.putAll(unchanged);
+        renamed.forEach(this::rename);
+    }
+
+    private void rename(String element, String target) {
+        if (!candidates(element).contains(target)) {
+            throw new NotPermitted("operation.unfit-mapping", Map.of("element", element));
+        }
+        mapped.put(element, target);
+        if (from.outline().steps().get(element).multiInstance()) {
+            mapped.put(element + RunningCaseOperations.MULTI_INSTANCE_SUFFIX, target + RunningCaseOperations.MULTI_INSTANCE_SUFFIX);
+        }
+    }
+
+    /** Returns the target for each element of the old version. */
+    Map<String, String> mapped() {
+        return mapped;
+    }
+
+    Mapping mapping(String element, long cases) {
+        return new Mapping(
+                element, cases, Optional.ofNullable(mapped.get(element)), candidates(element), findBlocker(element));
+    }
+
+    private List<String> candidates(String element) {
+        Map<String, Step> before = from.outline().steps();
+        Map<String, Step> after = to.outline().steps();
+        Step old = before.get(element);
+        if (old == null || unchanged.containsKey(element)) {
+            return List.of();
+        }
+        return after.values().stream()
+                .filter(step -> after.containsKey(element) ? step.id().equals(element) : !before.containsKey(step.id()))
+                .filter(step -> step.tag().equals(old.tag()) && step.kind() == old.kind() && step.multiInstance() == old.multiInstance())
+                .map(Step::id)
+                .toList();
+    }
+
+    /** An open task must keep its department, and pending mandatory steps that still exist must stay reachable. */
+    Optional<String> findBlocker(String element) {
+        String target = mapped.get(element);
+        if (target == null) {
+            return Optional.of("operation.unmapped");
+        }
+        if (!groups(from, element).equals(groups(to, target))) {
+            return Optional.of("operation.other-department");
+        }
+        if (target.equals(element)) {
+            return Optional.empty(); // the analyst may reorder steps
+        }
+        Set<String> reachable = graph(to).reachableForward(List.of(target));
+        boolean skipsMandatoryStep = graph(from).pendingMandatorySteps(List.of(element)).stream()
+                .map(id -> mapped.getOrDefault(id, id))
+                .anyMatch(id -> to.outline().steps().containsKey(id) && !reachable.contains(id));
+        return skipsMandatoryStep ? Optional.of("operation.mapping-passes") : Optional.empty();
+    }
+
+    private static StepGraph graph(ProcessStructure structure) {
+        return new StepGraph(structure.outline().steps(), structure.process().flows());
+    }
+
+    private static Set<String> groups(ProcessStructure structure, String element) {
+        return structure.process().taskGroups().getOrDefault(element, Set.of());
+    }
+}

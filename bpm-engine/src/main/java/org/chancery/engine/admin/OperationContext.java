@@ -1,0 +1,77 @@
+package org.chancery.engine.admin;
+
+import java.sql.Connection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ProcessAdminService.BatchAction;
+import org.chancery.engine.ProcessAdminService.Reason;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.identity.ActorContext;
+
+/**
+ * The actor, role and reason of an administrative operation.
+ *
+ * @param batch the batch that the operation belongs to, if any
+ */
+record OperationContext(Actor actor, Role role, Reason reason, Optional<String> batch, Optional<ReleaseApproval> approval) {
+
+    /** The release whose {@link TransitionalRule} is being applied, with the ids of its proposer and approver. */
+    record ReleaseApproval(String releaseId, String proposer, String approver) {}
+
+    static OperationContext of(Actor actor, Reason reason) {
+        return new OperationContext(actor, requireRole(actor), reason, Optional.empty(), Optional.empty());
+    }
+
+    /** Creates the context for a batch with this action. */
+    static OperationContext of(Actor actor, Reason reason, BatchAction action) {
+        return new OperationContext(actor, requireRole(actor, action), reason, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * @throws NotPermitted unless the actor may start such a batch; for deviations, the auditor role takes precedence
+     */
+    static Role requireRole(Actor actor, BatchAction action) {
+        return action.recordsDeviations()
+                ? Stream.of(Role.AUDITOR, Role.ADMINISTRATOR)
+                        .filter(actor::hasRole)
+                        .findFirst()
+                        .orElseThrow(() -> new NotPermitted("deviation.not-authorised", Map.of()))
+                : requireRole(actor);
+    }
+
+    /** @throws NotPermitted unless the actor is an administrator or process operator */
+    static Role requireRole(Actor actor) {
+        return Stream.of(Role.ADMINISTRATOR, Role.PROCESS_OPERATOR)
+                .filter(actor::hasRole)
+                .findFirst()
+                .orElseThrow(() -> new NotPermitted("operation.role", Map.of()));
+    }
+
+    /** Runs one transaction as this actor, retrying it after a concurrency conflict. */
+    void execute(TransactionRunner transactions, Consumer<Connection> action) {
+        ActorContext.runAs(
+                actor,
+                () -> transactions.runWithRetry(connection -> {
+                    action.accept(connection);
+                    return this;
+                }));
+    }
+
+    /** Adds the transition, with role and reason, to the current transaction's record. */
+    void record(Connection connection, BusinessTransition action) {
+        approval.ifPresent(release -> action.with("enactment", release.releaseId())
+                .withPerson("proposer", release.proposer())
+                .withPerson("approver", release.approver()));
+        CaseEventRecorder.annotate(
+                connection,
+                action.with("role", role.name()).with("ground", reason.name()).with("batch", batch.orElse(null)));
+    }
+}

@@ -1,0 +1,58 @@
+package org.chancery.engine.admin;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.Map;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.shard.ShardContext;
+
+/**
+ * Tracks the services that accept no applications; the main shard is authoritative. Operaton's definition suspension is
+ * not used: the next deployment would lift it, and it would suspend new jobs of running cases.
+ */
+public final class ServiceSuspensionRepository {
+
+    private ServiceSuspensionRepository() {}
+
+    /**
+     * Must be called before the transaction that submits an application.
+     *
+     * @throws NotPermitted if the service is suspended
+     */
+    public static void requireNotSuspended(ShardContext shard, TransactionRunner transactions, String service) {
+        boolean suspended = shard.isMain()
+                ? transactions.run(connection -> isSuspended(connection, service))
+                : shard.replicas().main().read(connection -> isSuspended(connection, service));
+        if (suspended) {
+            throw new NotPermitted("case.service-suspended", Map.of());
+        }
+    }
+
+    static boolean isSuspended(Connection connection, String service) {
+        return !Jdbc.query(connection, "select 1 from CH_SERVICE_STOP where SERVICE_ = ?", row -> true, service)
+                .isEmpty();
+    }
+
+    static void setSuspended(Connection connection, OperationContext operation, String service, boolean suspended, Instant now) {
+        if (Jdbc.query(connection, "select 1 from ACT_RE_PROCDEF where KEY_ = ?", row -> true, service)
+                .isEmpty()) {
+            throw new NotFound("service", service);
+        }
+        if (isSuspended(connection, service) == suspended) {
+            throw new AlreadyDone(suspended ? "operation.suspended-already" : "operation.not-suspended", Map.of());
+        }
+        if (suspended) {
+            Jdbc.update(connection, "insert into CH_SERVICE_STOP (SERVICE_, AT_) values (?, ?)", service, now);
+        } else {
+            Jdbc.update(connection, "delete from CH_SERVICE_STOP where SERVICE_ = ?", service);
+        }
+        operation.record(
+                connection,
+                new BusinessTransition(suspended ? "service-suspended" : "service-resumed", now).with("service", service));
+    }
+}

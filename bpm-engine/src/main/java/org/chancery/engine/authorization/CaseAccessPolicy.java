@@ -1,0 +1,156 @@
+package org.chancery.engine.authorization;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.identity.TaskAssignment;
+import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.task.ActorAuthority;
+import org.operaton.bpm.engine.TaskService;
+import org.operaton.bpm.engine.task.Task;
+
+/**
+ * Decides what a user may see of a case. The applicant sees everything. Auditors, administrators, data officers and
+ * process operators see all cases without personal fields; city operators see the city's cases.
+ *
+ * <p>A department sees the cases in which it has or had a task: the applicant's input, its own forms, and other
+ * departments' results but not their notes. It sees personal fields only if the form of one of its open tasks shows
+ * them.
+ */
+public final class CaseAccessPolicy {
+
+    private final TaskService tasks;
+    private final DeploymentResourceCache files;
+
+    public CaseAccessPolicy(TaskService tasks, DeploymentResourceCache files) {
+        this.tasks = tasks;
+        this.files = files;
+    }
+
+    /**
+     * The fields of a case that a user can see.
+     *
+     * @param allPersonal whether all personal fields are readable
+     * @param personalFields otherwise, the readable personal fields
+     * @param knownFields the other visible fields; empty if unrestricted
+     */
+    public record Visibility(boolean allPersonal, Set<String> personalFields, Optional<Set<String>> knownFields) {
+
+        /** @param name a personal field, or an entry in a list of persons */
+        public boolean canReadPersonal(String name) {
+            return allPersonal || personalFields.contains(PersonalFieldRepository.fieldKey(name));
+        }
+
+        public boolean canSee(FormField field) {
+            return canSee(field.key());
+        }
+
+        /** Returns whether the user may see the non-public value with this name. */
+        public boolean canSee(String name) {
+            return knownFields.map(keys -> keys.contains(PersonalFieldRepository.fieldKey(name))).orElse(true);
+        }
+
+        /**
+         * Returns whether the user may see a value from a record's private part.
+         *
+         * @param path a variable name, {@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME} or {@code rules}
+         */
+        public boolean canSeeWithheld(String path) {
+            return knownFields.isEmpty() || !path.equals("rules") && canSee(path.substring(path.indexOf('.') + 1));
+        }
+    }
+
+    /** @return empty if the actor may not see the case */
+    public Optional<Visibility> visibility(Actor actor, CaseEntity file, CaseRepository cases) {
+        return baseVisibility(actor, file, cases)
+                .map(visibility -> visibility.allPersonal() || visibility.knownFields().isEmpty() && !isInvolved(actor, file, cases)
+                        ? visibility
+                        : new Visibility(false, shownByOpenTasks(actor, file), visibility.knownFields()));
+    }
+
+    /** Returns the visibility without the personal fields granted by open tasks, which are slow to determine. */
+    public Optional<Visibility> baseVisibility(Actor actor, CaseEntity file, CaseRepository cases) {
+        boolean own = actor.personId().equals(file.applicant());
+        if (own || canSeeAllCases(actor) || actor.hasRole(Role.CITY_OPERATOR) && file.isExOfficio()) {
+            return Optional.of(new Visibility(own, Set.of(), Optional.empty()));
+        }
+        Set<String> groups = groups(actor, file, cases);
+        return cases.hasTaskForGroups(file.rootId(), groups) && !cases.isRecused(file, actor)
+                ? Optional.of(new Visibility(false, Set.of(), Optional.of(visibleFields(groups, file))))
+                : Optional.empty();
+    }
+
+    /** Returns what any department would see: the applicant's public fields and the results. */
+    public Visibility outsiderVisibility(CaseEntity file) {
+        return new Visibility(false, Set.of(), Optional.of(visibleFields(Set.of(), file)));
+    }
+
+    /** Returns whether one of the actor's groups, including as a substitute, has or had a task in the case. */
+    public static boolean isInvolved(Actor actor, CaseEntity file, CaseRepository cases) {
+        return cases.hasTaskForGroups(file.rootId(), groups(actor, file, cases)) && !cases.isRecused(file, actor);
+    }
+
+    /** Returns the groups in which the actor works on such a case, in person or as a substitute. */
+    private static Set<String> groups(Actor actor, CaseEntity file, CaseRepository cases) {
+        return ActorAuthority.of(actor).workScopes().stream()
+                .filter(workScope -> workScope.covers(file, cases))
+                .flatMap(workScope -> workScope.groups().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the fields of the applicant's and these departments' forms, plus all result fields. */
+    private Set<String> visibleFields(Set<String> departments, CaseEntity file) {
+        ProcessMetadata process = files.process(file.definitionId());
+        Set<String> visible = new HashSet<>();
+        process.startForm().ifPresent(form -> fields(file, form).forEach(field -> visible.add(field.key())));
+        process.taskForms().forEach((task, form) -> {
+            Set<String> groups = process.taskGroups().getOrDefault(task, Set.of());
+            boolean own = !Collections.disjoint(groups, departments);
+            // An applicant's form may also show the office's findings, which are not the applicant's input.
+            boolean entered = groups.isEmpty();
+            fields(file, form).stream()
+                    .filter(field -> own || field.result() || (entered && !field.readOnly()))
+                    .forEach(field -> visible.add(field.key()));
+        });
+        return visible;
+    }
+
+    private List<FormField> fields(CaseEntity file, String form) {
+        return files.form(file.definitionId(), form).fields();
+    }
+
+    public static boolean canSeeAllCases(Actor actor) {
+        return actor.hasRole(Role.AUDITOR)
+                || actor.hasRole(Role.ADMINISTRATOR)
+                || actor.hasRole(Role.DATA_OFFICER)
+                || actor.hasRole(Role.PROCESS_OPERATOR);
+    }
+
+    private Set<String> shownByOpenTasks(Actor actor, CaseEntity file) {
+        Set<String> shown = new HashSet<>();
+        for (Task task : tasks.createTaskQuery()
+                .processInstanceBusinessKey(file.number())
+                .list()) {
+            TaskAssignment assignment = TaskAssignment.of(tasks.getIdentityLinksForTask(task.getId()), task.getAssignee());
+            String form =
+                    files.process(task.getProcessDefinitionId()).taskForms().get(task.getTaskDefinitionKey());
+            if (form != null
+                    && !ActorAuthority.of(actor).workScopesFor(assignment, Optional.of(file)).isEmpty()) {
+                files.form(task.getProcessDefinitionId(), form).fields().stream()
+                        .map(FormField::key)
+                        .forEach(shown::add);
+            }
+        }
+        return shown;
+    }
+}

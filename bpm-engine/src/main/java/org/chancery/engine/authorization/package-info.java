@@ -1,0 +1,2 @@
+/** Read access to cases and their fields. */
+package org.chancery.engine.authorization;

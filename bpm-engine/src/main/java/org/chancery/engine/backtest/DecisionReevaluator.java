@@ -1,0 +1,173 @@
+package org.chancery.engine.backtest;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.DecisionReevaluation.Finding;
+import org.chancery.engine.DecisionReevaluation.State;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.conformance.FeelEvaluator;
+import org.chancery.engine.conformance.ExpressionResult;
+import org.chancery.engine.conformance.RecordedValues;
+import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+
+/**
+ * Re-evaluates the decisions in a record. Thread-safe.
+ *
+ * @param decryptor decrypts a leaf's private part
+ */
+public record DecisionReevaluator(TransactionRunner transactions, Ledger ledger, Function<Leaf, Optional<PrivatePart>> decryptor) {
+
+    private static final String INPUTS = "inputs.";
+    private static final String OUTPUTS = "outputs.";
+    private static final String RULES = "rules";
+
+    /** Re-evaluates the leaf's decisions in their original order. */
+    public List<DecisionReevaluation> reevaluateAll(CaseRecordLocator records, long leaf, Visibility visibility) {
+        FeelEvaluator feel = new FeelEvaluator();
+        // A cell may reference any variable, and the results of earlier decisions in the same evaluation.
+        SimulatedVariables variables = new SimulatedVariables(withheld -> {});
+        SimulatedVariables evaluation = variables.newChildScope();
+        List<DecisionReevaluation> results = new ArrayList<>();
+        for (RecordedTransition entry : records.read(ledger, decryptor)) {
+            if (entry.leaf() == leaf && entry.type().equals("decision")) {
+                results.add(reevaluate(entry, feel, evaluation, visibility));
+            } else {
+                evaluation = variables.newChildScope();
+                if (entry.type().equals("variable")) {
+                    entry.assignments().forEach(variables::set);
+                }
+            }
+        }
+        return results;
+    }
+
+    private DecisionReevaluation reevaluate(RecordedTransition entry, FeelEvaluator feel, SimulatedVariables variables, Visibility visibility) {
+        String key = entry.members().path("decision").path("key").asText();
+        int version = entry.members().path("decision").path("version").asInt();
+        String hash = entry.members().path("decision").path("model").asText();
+        Map<String, Object> recorded = entry.decisionValues();
+        Optional<DmnDecision> table =
+                loadFile(key, version, hash).map(file -> DmnDecision.read(file).get(key));
+        boolean intact = !recorded.containsValue(SimulatedVariables.UNKNOWN);
+        Optional<EvaluatedDecision> reevaluated =
+                table.filter(found -> intact).flatMap(found -> decide(found, recorded, feel, variables));
+        Finding finding = table.isEmpty()
+                ? Finding.TABLE_CHANGED
+                : !intact
+                        ? Finding.VALUE_CHANGED
+                        : reevaluated.map(decided -> decided.matches(recorded) ? Finding.SAME : Finding.DIFFERENT)
+                                .orElse(Finding.NOT_COMPUTED);
+        VisibleDecision shown = new VisibleDecision(entry, recorded, visibility);
+        return new DecisionReevaluation(
+                entry.text("element"),
+                key,
+                version,
+                hash,
+                finding,
+                shown.inputs(table),
+                shown.outputs(reevaluated),
+                shown.rules(),
+                reevaluated.filter(decided -> shown.rules().isPresent()).map(EvaluatedDecision::rules));
+    }
+
+    /** Reads the file directly from the database, because a cached copy would hide tampering. */
+    private Optional<byte[]> loadFile(String key, int version, String hash) {
+        return transactions
+                .run(connection -> Jdbc.query(
+                        connection,
+                        "select b.BYTES_ from ACT_RE_DECISION_DEF d join ACT_GE_BYTEARRAY b"
+                                + " on b.DEPLOYMENT_ID_ = d.DEPLOYMENT_ID_ and b.NAME_ = d.RESOURCE_NAME_"
+                                + " where d.KEY_ = ? and d.VERSION_ = ? and b.BYTES_ is not null",
+                        row -> row.getBytes(1),
+                        key,
+                        version))
+                .stream()
+                .filter(file -> RecordDigests.hash(file).equals(hash))
+                .findFirst();
+    }
+
+    private static Optional<EvaluatedDecision> decide(
+            DmnDecision decision, Map<String, Object> recorded, FeelEvaluator feel, SimulatedVariables variables) {
+        Map<String, ExpressionResult> inputs = new HashMap<>();
+        for (DmnDecision.Input input : decision.inputs()) {
+            Object entry = recorded.get(INPUTS + decision.recordedName(input));
+            // Records store decimals and dates as strings; the source variables still have their types.
+            ExpressionResult typed = feel.evaluate(input.expression(), variables.facts());
+            boolean matches = typed.known() && RecordedValues.areEqual(typed.value(), entry);
+            inputs.put(input.id(), matches || input.type().startsWith("date") ? typed : ExpressionResult.of(entry));
+        }
+        try {
+            EvaluatedDecision decided = EvaluatedDecision.of(feel, "", decision, inputs, variables.facts());
+            decided.exported().forEach((name, value) -> variables.setLocal(new StepEffect.Assigned(name, value, false)));
+            return Optional.of(decided);
+        } catch (UndecidedException notComputed) {
+            return Optional.empty();
+        }
+    }
+
+    /** A recorded decision, limited to what the user may see. */
+    private record VisibleDecision(RecordedTransition transition, Map<String, Object> recorded, Visibility visibility) {
+
+        List<DecisionReevaluation.Input> inputs(Optional<DmnDecision> table) {
+            return table
+                    .map(found ->
+                            found.inputs().stream().map(found::recordedName).toList())
+                    .orElseGet(() -> names(INPUTS))
+                    .stream()
+                    .map(name -> new DecisionReevaluation.Input(
+                            name, state(INPUTS + name), text(INPUTS + name, recorded.get(INPUTS + name))))
+                    .toList();
+        }
+
+        List<DecisionReevaluation.Output> outputs(Optional<EvaluatedDecision> reevaluated) {
+            return names(OUTPUTS).stream()
+                    .map(name -> {
+                        String path = OUTPUTS + name;
+                        Object original = recorded.get(path);
+                        String current =
+                                reevaluated.map(decided -> text(path, decided.outputInRecordedForm(name, original))).orElse("");
+                        return new DecisionReevaluation.Output(name, state(path), text(path, original), current);
+                    })
+                    .toList();
+        }
+
+        Optional<List<String>> rules() {
+            return isShown(RULES) && recorded.get(RULES) instanceof List<?> rows
+                    ? Optional.of(rows.stream().map(String::valueOf).toList())
+                    : Optional.empty();
+        }
+
+        private List<String> names(String side) {
+            return recorded.keySet().stream()
+                    .filter(path -> path.startsWith(side))
+                    .map(path -> path.substring(side.length()))
+                    .toList();
+        }
+
+        private State state(String path) {
+            if (recorded.get(path) == SimulatedVariables.UNKNOWN) {
+                return State.CHANGED;
+            }
+            return !transition.committedNames().contains(path) ? State.PUBLIC : visibility.canSeeWithheld(path) ? State.PROVEN : State.WITHHELD;
+        }
+
+        private boolean isShown(String path) {
+            return state(path) == State.PUBLIC || state(path) == State.PROVEN;
+        }
+
+        private String text(String path, Object value) {
+            return isShown(path) ? RecordedValues.format(value) : "";
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package org.chancery.engine.backtest;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.CommittedValueResolver;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.Leaf;
+
+/**
+ * A recorded transition of a case, with the values that it commits to.
+ *
+ * @param at the record's time
+ * @param version the process version; 0 if the record has none
+ * @param verifiedValues the private values that match their commitments, by name
+ * @param dates names of the variables that the record sets to dates, which JSON cannot distinguish from strings
+ */
+record RecordedTransition(long leaf, Instant at, int version, JsonNode members, Map<String, String> verifiedValues, Set<String> dates) {
+
+    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
+
+    /** Parses the transitions in a leaf that belong to the case with this salt and pseudonym. */
+    static List<RecordedTransition> parseAll(Leaf leaf, Function<Leaf, Optional<PrivatePart>> decryptor, byte[] salt, String pseudonym) {
+        JsonNode record = parseJson(leaf.publicPart());
+        Optional<PrivatePart> part = isFullyPublic(record) ? Optional.empty() : decryptor.apply(leaf);
+        Leaf expanded = part.filter(found -> found.details().length > 0)
+                .map(found -> withTransitions(leaf, found.details()))
+                .orElse(leaf);
+        Map<Integer, Map<String, String>> verifiedValues = new HashMap<>();
+        for (CommittedValue value :
+                part.map(found -> CommittedValueResolver.resolveAll(expanded, found, salt)).orElse(List.of())) {
+            value.opened()
+                    .ifPresent(verified -> verifiedValues.computeIfAbsent(value.transition(), index -> new HashMap<>())
+                            .put(value.name(), verified.value()));
+        }
+        Set<String> dates = part.map(RecordedTransition::findDateVariables).orElse(Set.of());
+        Instant at = Instant.parse(record.path("time").asText());
+        JsonNode transitions = (expanded == leaf ? record : parseJson(expanded.publicPart())).path("transitions");
+        List<RecordedTransition> result = new ArrayList<>();
+        for (int index = 0; index < transitions.size(); index++) {
+            JsonNode transition = transitions.get(index);
+            if ((transition.has("case") ? transition : record).path("case").asText().equals(pseudonym)) {
+                int version = (transition.has("model") ? transition : record).path("version").asInt();
+                result.add(new RecordedTransition(leaf.index(), at, version, transition, verifiedValues.getOrDefault(index, Map.of()), dates));
+            }
+        }
+        return result;
+    }
+
+    /** Returns whether the private part is not needed: it adds no transitions, values or possible dates. */
+    private static boolean isFullyPublic(JsonNode record) {
+        return !record.has("transitionsHash")
+                && record.path("transitions")
+                        .valueStream()
+                        .noneMatch(transition -> transition.has("set")
+                                || transition.path("type").asText().equals("variable")
+                                        && transition.path("facts").valueStream().anyMatch(RecordedTransition::mayBeDate));
+    }
+
+    private static boolean mayBeDate(JsonNode value) {
+        return value.asText().endsWith("Z");
+    }
+
+    /** Returns the leaf with the transitions that were too long for its public part put back inline. */
+    private static Leaf withTransitions(Leaf leaf, byte[] transitions) {
+        String record = "{\"transitions\":" + new String(transitions, StandardCharsets.UTF_8) + "}";
+        return new Leaf(
+                leaf.index(), leaf.term(), leaf.id(), record.getBytes(StandardCharsets.UTF_8), leaf.privatePart());
+    }
+
+    private static Set<String> findDateVariables(PrivatePart part) {
+        return part.images().stream()
+                .filter(row -> row.table().name().equals("ACT_HI_DETAIL") && "date".equals(row.value("VAR_TYPE_")))
+                .map(row -> (String) row.value("NAME_"))
+                .collect(Collectors.toSet());
+    }
+
+    String type() {
+        return text("type");
+    }
+
+    /** Returns a member's text, or an empty string if it is missing. */
+    String text(String member) {
+        return members.path(member).asText();
+    }
+
+    String fact(String name) {
+        return members.path("facts").path(name).asText();
+    }
+
+    /** Returns the names of the committed values. */
+    List<String> committedNames() {
+        return members.path("set").propertyStream().map(Map.Entry::getKey).toList();
+    }
+
+    /** Returns the assignments made by a {@code variable} transition. */
+    List<StepEffect.Assigned> assignments() {
+        List<StepEffect.Assigned> all = new ArrayList<>();
+        toMap(members.path("facts")).forEach((name, value) -> {
+            boolean date = dates.contains(name) && value instanceof String;
+            all.add(new StepEffect.Assigned(name, date ? Instant.parse((String) value) : value, false));
+        });
+        for (String name : committedNames()) {
+            Object value = verifiedValues.containsKey(name) ? parseVariable(verifiedValues.get(name)) : SimulatedVariables.UNKNOWN;
+            all.add(new StepEffect.Assigned(name, value, true));
+        }
+        return all;
+    }
+
+    /** @param committed in the form {@code type:value} */
+    private static Object parseVariable(String committed) {
+        String[] parts = committed.split(":", 2);
+        if (parts[0].equals("string")) {
+            return parts[1];
+        }
+        if (parts[1].isEmpty()) {
+            return null;
+        }
+        return switch (parts[0]) {
+            case "boolean" -> parts[1].equals("1");
+            case "long", "integer", "short" -> Long.valueOf(parts[1]);
+            case "double" -> Double.valueOf(parts[1]);
+            case "date" -> Instant.ofEpochMilli(Long.parseLong(parts[1]));
+            default -> SimulatedVariables.UNKNOWN;
+        };
+    }
+
+    /**
+     * Returns a decision's public and private inputs, outputs and rules by path. Values that do not match their
+     * commitment are unknown.
+     */
+    Map<String, Object> decisionValues() {
+        JsonNode decision = members.path("decision");
+        Map<String, Object> values = new LinkedHashMap<>();
+        for (String side : List.of("inputs", "outputs")) {
+            toMap(decision.path(side)).forEach((name, value) -> values.put(side + "." + name, value));
+        }
+        if (decision.has("rules")) {
+            values.put("rules", toObject(decision.get("rules")));
+        }
+        for (String path : committedNames()) {
+            values.put(
+                    path,
+                    verifiedValues.containsKey(path)
+                            ? toObject(parseJson(verifiedValues.get(path).getBytes(StandardCharsets.UTF_8)))
+                            : SimulatedVariables.UNKNOWN);
+        }
+        return values;
+    }
+
+    private static Map<String, Object> toMap(JsonNode object) {
+        Map<String, Object> members = new LinkedHashMap<>();
+        object.forEachEntry((name, value) -> members.put(name, toObject(value)));
+        return members;
+    }
+
+    private static Object toObject(JsonNode value) {
+        return JSON.convertValue(value, Object.class);
+    }
+
+    private static JsonNode parseJson(byte[] text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException e) {
+            throw new EngineException.Failed("a leaf is not a record", e);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package org.chancery.engine.backtest;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.BacktestService.Reason;
+import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.SlaService.Pause;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.SlaPolicy;
+
+/**
+ * The legal clock of a simulation, recalculated with the office's calendar. Pauses and extensions keep their recorded
+ * times.
+ */
+final class SimulatedSlaClock {
+
+    /** @param closed when the next clock started; empty for the last */
+    record ClockRun(StepEffect.DeadlinesSet dates, Optional<Instant> closed) {}
+
+    final List<ClockRun> runs = new ArrayList<>();
+
+    private final Optional<BusinessCalendar> calendar;
+    private final List<Pause> pauses = new ArrayList<>();
+    private Optional<StepEffect.ClockStarted> limits = Optional.empty();
+    private Instant from = Instant.EPOCH;
+
+    SimulatedSlaClock(Optional<BusinessCalendar> calendar) {
+        this.calendar = calendar;
+    }
+
+    StepEffect.DeadlinesSet start(StepEffect.ClockStarted started, Instant now) {
+        limits = Optional.of(started);
+        from = now;
+        pauses.clear();
+        return startWithDates(calculateDeadlines(started), now);
+    }
+
+    StepEffect.DeadlinesSet startWithDates(StepEffect.DeadlinesSet dates, Instant now) {
+        if (!runs.isEmpty()) {
+            runs.add(new ClockRun(runs.removeLast().dates(), Optional.of(now)));
+        }
+        runs.add(new ClockRun(dates, Optional.empty()));
+        return dates;
+    }
+
+    /** @param event a pause, resumption or extension */
+    StepEffect.DeadlinesSet apply(RecordedTransition event) {
+        StepEffect.ClockStarted running = limits.orElseThrow(SimulatedSlaClock::cannotCalculate);
+        if (!running.movable()) { // the engine would have rejected it
+            return runs.getLast().dates();
+        }
+        if (event.type().equals("clock-extended")) {
+            SlaPolicy.Days statutory = running.statutory();
+            int days = Math.min(statutory.count() + RecordedCase.parseDays(event, "extension").count(), SlaPolicy.MAX_DAYS);
+            limits = Optional.of(
+                    new StepEffect.ClockStarted(running.promised(), new SlaPolicy.Days(days, statutory.kind()), true));
+        } else {
+            if (event.type().equals("clock-resumed") && pauses.isEmpty()) {
+                throw cannotCalculate();
+            }
+            Instant since =
+                    event.type().equals("clock-resumed") ? pauses.removeLast().from() : Instant.parse(event.text("from"));
+            pauses.add(new Pause(SlaPolicy.PauseReason.valueOf(event.text("ground")), since, Instant.parse(event.text("until"))));
+        }
+        runs.set(runs.size() - 1, new ClockRun(calculateDeadlines(limits.get()), Optional.empty()));
+        return runs.getLast().dates();
+    }
+
+    private StepEffect.DeadlinesSet calculateDeadlines(StepEffect.ClockStarted days) {
+        try {
+            BusinessCalendar officeCalendar = calendar.orElseThrow(SimulatedSlaClock::cannotCalculate);
+            Instant statutory = officeCalendar.deadline(from, days.statutory(), pauses);
+            Instant promised = officeCalendar.deadline(from, days.promised(), pauses);
+            return new StepEffect.DeadlinesSet(promised.isAfter(statutory) ? statutory : promised, statutory);
+        } catch (EngineException.NotPermitted noCalendar) {
+            throw cannotCalculate();
+        }
+    }
+
+    private static UndecidedException cannotCalculate() {
+        return new UndecidedException(Reason.CLOCK, "");
+    }
+}

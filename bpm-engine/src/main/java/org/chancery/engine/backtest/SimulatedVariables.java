@@ -1,0 +1,82 @@
+package org.chancery.engine.backtest;
+
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.chancery.engine.conformance.EvaluationFacts;
+
+/** The variables of one scope, nested in those of its parent scopes. */
+final class SimulatedVariables {
+
+    /** Placeholder for a value that was never supplied. */
+    static final Object UNKNOWN = new Object();
+
+    private final Optional<SimulatedVariables> parent;
+    private final Map<String, StepEffect.Assigned> local = new HashMap<>();
+    private final Consumer<String> onWithheldRead;
+
+    /** @param onWithheldRead called with the name of each non-public value that is read */
+    SimulatedVariables(Consumer<String> onWithheldRead) {
+        this(Optional.empty(), onWithheldRead);
+    }
+
+    private SimulatedVariables(Optional<SimulatedVariables> parent, Consumer<String> onWithheldRead) {
+        this.parent = parent;
+        this.onWithheldRead = onWithheldRead;
+    }
+
+    SimulatedVariables newChildScope() {
+        return new SimulatedVariables(Optional.of(this), onWithheldRead);
+    }
+
+    void setLocal(StepEffect.Assigned variable) {
+        local.put(variable.name(), variable);
+    }
+
+    /** Sets a variable in the nearest scope that has it, or else in the root scope. */
+    void set(StepEffect.Assigned variable) {
+        owningScope(variable.name()).setLocal(variable);
+    }
+
+    /** Returns a variable's value, or null if it is not set. */
+    Object read(String name) {
+        StepEffect.Assigned found = owningScope(name).local.get(name);
+        if (found != null && found.withheld()) {
+            onWithheldRead.accept(name);
+        }
+        return found == null ? null : found.value();
+    }
+
+    /**
+     * Returns all variables visible from this scope. This does not count as a read, so the values may be compared but
+     * must never be shown.
+     */
+    Map<String, StepEffect.Assigned> visible() {
+        Map<String, StepEffect.Assigned> all = parent.map(SimulatedVariables::visible).orElseGet(HashMap::new);
+        all.putAll(local);
+        return all;
+    }
+
+    private SimulatedVariables owningScope(String name) {
+        SimulatedVariables at = this;
+        while (!at.local.containsKey(name) && at.parent.isPresent()) {
+            at = at.parent.get();
+        }
+        return at;
+    }
+
+    /** Returns a lazy view for FEEL. A name is resolved when FEEL checks that it is known, before reading it. */
+    EvaluationFacts facts() {
+        Map<String, Object> resolved = new HashMap<>();
+        return new EvaluationFacts(resolved, name -> {
+            Object value = read(name);
+            // convert dates as the engine does for FEEL
+            resolved.put(name, value instanceof Instant at ? LocalDateTime.ofInstant(at, ZoneId.systemDefault()) : value);
+            return value == UNKNOWN;
+        });
+    }
+}

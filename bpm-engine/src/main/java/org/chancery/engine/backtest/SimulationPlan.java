@@ -1,0 +1,163 @@
+package org.chancery.engine.backtest;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.BacktestService.Reason;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.conformance.DmnDecision;
+import org.chancery.engine.conformance.ModelDom;
+import org.chancery.engine.conformance.ProcessModelParser;
+import org.chancery.engine.conformance.ProcessNode;
+import org.chancery.engine.conformance.ProcessModel;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.model.ModelStep;
+import org.chancery.engine.model.TemplateHandler;
+import org.operaton.bpm.model.xml.ModelException;
+import org.operaton.bpm.model.xml.instance.DomElement;
+
+/** A service's files, parsed for simulation. Not thread-safe. */
+final class SimulationPlan {
+
+    /** Maximum number of elements for a reachability search, which needs quadratic memory. */
+    private static final int MAX_SEARCH_ELEMENTS = 2_000;
+
+    final String hash;
+    final Map<String, DmnDecision> decisions = new HashMap<>();
+
+    private final Map<String, Set<String>> forms = new HashMap<>();
+    private final Map<String, ElementDetails> details = new HashMap<>();
+    private final Map<String, ModelStep> steps = new HashMap<>();
+    private final Map<String, Set<String>> upstream = new HashMap<>();
+    private final Map<String, List<ProcessNode>> children;
+    private final Map<String, List<ProcessNode>> boundaries;
+    private ProcessModel model;
+
+    /** @throws NotPermitted if a file cannot be read, or none holds the process */
+    SimulationPlan(String service, ModelFiles files) {
+        hash = files.hash();
+        files.filterBySuffix(".form").forEach(this::parseForm);
+        files.filterBySuffix(".dmn").forEach((name, text) -> decisions.putAll(read(name, () -> DmnDecision.read(utf8(text)))));
+        files.filterBySuffix(".bpmn").forEach((name, text) -> parseProcess(service, name, text));
+        if (model == null) {
+            throw new NotPermitted("backtest.no-process", Map.of("service", service));
+        }
+        children = model.nodes().values().stream().collect(Collectors.groupingBy(ProcessNode::parent));
+        boundaries = model.nodes().values().stream()
+                .filter(node -> node.is(ProcessNode.Kind.BOUNDARY))
+                .collect(Collectors.groupingBy(ProcessNode::attachedTo));
+    }
+
+    private void parseForm(String name, String text) {
+        try {
+            FormSchema form = FormSchema.parse(text);
+            forms.put(
+                    form.id(),
+                    form.fields().stream()
+                            .filter(field -> !field.personal() && !field.readOnly())
+                            .map(FormField::key)
+                            .collect(Collectors.toSet()));
+        } catch (FormSchema.MalformedException e) {
+            throw unreadable(name);
+        }
+    }
+
+    private void parseProcess(String service, String name, String text) {
+        // run the deployment parser first, because it limits the nesting depth
+        List<ModelStep> found = read(name, () -> ModelStep.of(text, service));
+        if (found.isEmpty()) {
+            return;
+        }
+        found.forEach(step -> steps.put(step.id(), step));
+        DomElement root = read(name, () -> ProcessModelParser.parseRoot(utf8(text)));
+        model = read(name, () -> ProcessModelParser.parse(root)).get(service);
+        ModelDom.children(root, "process")
+                .filter(process -> ModelDom.attribute(process, "id").equals(service))
+                .forEach(this::collectDetails);
+        boolean danglingFlow = model.nodes().values().stream()
+                .flatMap(node -> Stream.concat(node.incoming().stream(), node.outgoing().stream()))
+                .anyMatch(flow -> model.node(flow.source()).isEmpty()
+                        || model.node(flow.target()).isEmpty());
+        if (danglingFlow) {
+            throw unreadable(name);
+        }
+    }
+
+    private void collectDetails(DomElement element) {
+        String id = ModelDom.attribute(element, "id");
+        if (!id.isEmpty()) {
+            details.put(id, ElementDetails.of(element, forms));
+        }
+        element.getChildElements().forEach(this::collectDetails);
+    }
+
+    private static <T> T read(String name, Supplier<T> reader) {
+        try {
+            return reader.get();
+        } catch (ModelException | EngineException.Failed | StackOverflowError e) {
+            throw unreadable(name);
+        }
+    }
+
+    private static NotPermitted unreadable(String name) {
+        return new NotPermitted("backtest.unreadable", Map.of("file", name));
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    ProcessModel model() {
+        return model;
+    }
+
+    ProcessNode node(String id) {
+        return model.nodes().get(id);
+    }
+
+    /** Returns the details of an element or flow; empty if the id is unknown. */
+    Optional<ElementDetails> detail(String id) {
+        return Optional.ofNullable(details.get(id));
+    }
+
+    ElementDetails detail(ProcessNode node) {
+        return detail(node.id()).orElseThrow(() -> new UndecidedException(Reason.NOT_INTERPRETED, ""));
+    }
+
+    Optional<Duration> target(ProcessNode node) {
+        return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::target);
+    }
+
+    /** Returns the node's template, parsed as for a deployment. */
+    Optional<TemplateHandler> template(ProcessNode node) {
+        return Optional.ofNullable(steps.get(node.id())).flatMap(ModelStep::template);
+    }
+
+    List<ProcessNode> children(ProcessNode scope) {
+        return children.getOrDefault(scope.id(), List.of());
+    }
+
+    List<ProcessNode> boundaries(ProcessNode activity) {
+        return boundaries.getOrDefault(activity.id(), List.of());
+    }
+
+    /** Returns whether a token at one element can still reach the other. */
+    boolean canReach(ProcessNode from, ProcessNode to) {
+        if (model.nodes().size() > MAX_SEARCH_ELEMENTS) {
+            throw new UndecidedException(Reason.NOT_INTERPRETED, to.id());
+        }
+        return upstream.computeIfAbsent(
+                        to.id(), id -> Set.copyOf(model.routesTo(to).keySet()))
+                .contains(from.id());
+    }
+}

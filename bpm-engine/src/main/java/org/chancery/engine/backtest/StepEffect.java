@@ -1,0 +1,26 @@
+package org.chancery.engine.backtest;
+
+import java.time.Instant;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.SlaPolicy;
+
+/** A change that a step made to its case. */
+sealed interface StepEffect {
+
+    /** @param withheld whether the value is not public */
+    record Assigned(String name, Object value, boolean withheld) implements StepEffect {}
+
+    record StatusSet(CaseService.Status status) implements StepEffect {
+
+        /** Returns whether the status is a final outcome of the application. */
+        boolean isOutcome() {
+            return status != CaseService.Status.OPEN && status != CaseService.Status.SUPPLEMENT_ASKED;
+        }
+    }
+
+    /** @param movable whether the clock may be paused or extended; false if started by the template */
+    record ClockStarted(SlaPolicy.Days promised, SlaPolicy.Days statutory, boolean movable) implements StepEffect {}
+
+    /** Deadlines without the time limits they were derived from. */
+    record DeadlinesSet(Instant promised, Instant statutory) implements StepEffect {}
+}

@@ -1,0 +1,21 @@
+package org.chancery.engine.backtest;
+
+import org.chancery.engine.BacktestService.Uncertainty;
+import org.chancery.engine.BacktestService.Reason;
+
+/** Aborts a simulation whose path cannot be determined. */
+final class UndecidedException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    final transient Uncertainty uncertainty;
+
+    UndecidedException(Reason reason, String element) {
+        this(reason, element, "");
+    }
+
+    UndecidedException(Reason reason, String element, String fact) {
+        super(reason.name(), null, false, false);
+        uncertainty = new Uncertainty(reason, element, fact);
+    }
+}

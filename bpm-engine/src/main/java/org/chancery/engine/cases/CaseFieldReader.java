@@ -1,0 +1,117 @@
+package org.chancery.engine.cases;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.CaseService.Field;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.model.TemplateHandler;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.HistoryService;
+
+/**
+ * Reads the entered and decided values of a case that a user may see: start form fields, then task form fields, in form
+ * order, then the numbers issued by templates.
+ */
+final class CaseFieldReader {
+
+    private final HistoryService history;
+    private final DefaultModelService models;
+    private final SubjectKeyStore keys;
+
+    CaseFieldReader(HistoryService history, DefaultModelService models, SubjectKeyStore keys) {
+        this.history = history;
+        this.models = models;
+        this.keys = keys;
+    }
+
+    List<Field> read(Connection connection, CaseEntity caseEntity, Visibility visibility) {
+        Map<String, Object> variables = new HashMap<>();
+        history.createHistoricVariableInstanceQuery()
+                .processInstanceId(caseEntity.rootId())
+                .disableBinaryFetching()
+                .list()
+                .forEach(variable -> variables.put(variable.getName(), variable.getValue()));
+        return read(caseEntity, visibility, variables, new PersonalFieldRepository(connection, keys).findByCase(caseEntity.number()));
+    }
+
+    /** Decrypts historical rows into personal fields by key. */
+    Map<String, PersonalFieldRepository.Decrypted> decrypt(String caseNumber, List<PersonalFieldRepository.EncryptedRow> rows) {
+        return PersonalFieldRepository.decryptAll(caseNumber, rows, keys);
+    }
+
+    /** Builds the fields from the given variables and personal fields instead of the current ones. */
+    List<Field> read(CaseEntity caseEntity, Visibility visibility, Map<String, Object> variables, Map<String, PersonalFieldRepository.Decrypted> personal) {
+        Map<String, String> chinese = models.texts(caseEntity.definitionId(), "zh-CN");
+        Map<String, String> english = models.texts(caseEntity.definitionId(), "en");
+        List<Field> fields = new ArrayList<>();
+        for (FormField field : formFields(caseEntity.definitionId())) {
+            if (!visibility.canSee(field)) {
+                continue;
+            }
+            String key = "field." + field.key();
+            Map<String, String> labels = Map.of(
+                    "zh-CN", chinese.getOrDefault(key, field.label()),
+                    "en", english.getOrDefault(key, field.label()));
+            if (personal.containsKey(field.key())) {
+                fields.addAll(toFields(field.key(), labels, personal.get(field.key()), visibility));
+            } else if (variables.get(field.key()) != null) {
+                String value = variables.get(field.key()).toString();
+                fields.add(new Field(field.key(), labels, Optional.of(value), Field.State.SHOWN));
+            }
+        }
+        return fields;
+    }
+
+    /** Creates one field per entry in a list of persons, because entries can be erased individually. */
+    private static List<Field> toFields(String key, Map<String, String> labels, PersonalFieldRepository.Decrypted decrypted, Visibility visibility) {
+        if (decrypted.entries().isEmpty()) {
+            return List.of(toField(key, key, labels, decrypted, visibility));
+        }
+        List<Field> fields = new ArrayList<>();
+        decrypted.entries().forEach((index, entry) -> {
+            Map<String, String> numbered = new HashMap<>(labels);
+            numbered.replaceAll((language, label) -> label + " " + (index + 1));
+            PersonalFieldRepository.Decrypted listed =
+                    new PersonalFieldRepository.Decrypted(entry.value().map(text -> "[" + text + "]"), entry.erased(), entry.entries());
+            fields.add(toField(key, PersonalFieldRepository.entryName(key, index), numbered, listed, visibility));
+        });
+        return fields;
+    }
+
+    private static Field toField(
+            String key, String name, Map<String, String> labels, PersonalFieldRepository.Decrypted decrypted, Visibility visibility) {
+        if (decrypted.erased()) {
+            return new Field(name, labels, Optional.empty(), Field.State.ERASED);
+        }
+        return visibility.canReadPersonal(key)
+                ? new Field(name, labels, decrypted.value(), Field.State.SHOWN)
+                : new Field(name, labels, Optional.empty(), Field.State.HIDDEN);
+    }
+
+    private Iterable<FormField> formFields(String definitionId) {
+        ProcessMetadata process = models.files().process(definitionId);
+        Map<String, FormField> fields = new LinkedHashMap<>();
+        Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+                .distinct()
+                .flatMap(form -> models.files().form(definitionId, form).fields().stream())
+                .forEach(field -> fields.putIfAbsent(field.key(), field));
+        for (TemplateHandler template : new TreeMap<>(process.templates()).values()) {
+            if (template instanceof TemplateHandler.Issue issue) {
+                fields.putIfAbsent(issue.numberIn(), FormField.result(issue.numberIn()));
+            }
+        }
+        return fields.values();
+    }
+}

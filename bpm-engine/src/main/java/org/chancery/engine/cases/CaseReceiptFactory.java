@@ -1,0 +1,133 @@
+package org.chancery.engine.cases;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.DeploymentLeafFinder;
+import org.chancery.engine.persistence.RecordedFieldDecryptor;
+import org.chancery.engine.gate.CommittedValueResolver;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.CommittedValue;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.Receipt;
+
+/** Creates receipts for a case's records, disclosing the values that the recipient may see. */
+final class CaseReceiptFactory {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Ledger ledger;
+    private final DeploymentResourceCache files;
+    private final DeploymentLeafFinder deployments;
+    private final SubjectKeyStore keys;
+    private final Function<Leaf, Optional<PrivatePart>> decryptor;
+
+    /** @param decryptor decrypts a leaf's private part */
+    CaseReceiptFactory(Ledger ledger, DeploymentResourceCache files, SubjectKeyStore keys, Function<Leaf, Optional<PrivatePart>> decryptor) {
+        this.ledger = ledger;
+        this.files = files;
+        this.deployments = new DeploymentLeafFinder(ledger);
+        this.keys = keys;
+        this.decryptor = decryptor;
+    }
+
+    /** Creates a receipt with the values that the viewer may see, including personal fields. */
+    Receipt receiptForViewer(byte[] caseSalt, Visibility visibility, long leaf) {
+        return receipt(caseSalt, leaf, (value, part) -> {
+            if (!visibility.canSeeWithheld(value.name())) {
+                return value.withheld();
+            }
+            return visibility.canReadPersonal(value.name()) ? new RecordedFieldDecryptor(part, keys).withPlaintext(value) : value;
+        });
+    }
+
+    /**
+     * Creates a page for third parties. It discloses non-personal form values, but nothing derived from personal data.
+     */
+    CaseProofPage proofPage(CaseEntity caseEntity, byte[] caseSalt, Visibility visibility, List<Long> leaves) {
+        Set<String> formFields = files.editableFields(caseEntity.definitionId());
+        List<Receipt> receipts = leaves.stream()
+                .map(leaf -> receipt(
+                        caseSalt,
+                        leaf,
+                        (value, part) ->
+                                formFields.contains(value.name()) && visibility.canSeeWithheld(value.name()) ? value : value.withheld()))
+                .toList();
+        OptionalLong deployed =
+                deployments.find(files.version(caseEntity.definitionId()), files.deployedAt(caseEntity.definitionId()));
+        return deployed.isPresent()
+                ? new CaseProofPage(
+                        receipts,
+                        Optional.of(ledger.receipt(deployed.getAsLong())),
+                        files.displayResources(caseEntity.definitionId()))
+                : new CaseProofPage(receipts, Optional.empty(), Map.of());
+    }
+
+    /** Returns a receipt without values for the latest of these records that may contain the case's status. */
+    Optional<Receipt> latestStatus(String pseudonym, List<Long> leaves) {
+        return leaves.reversed().stream()
+                .filter(leaf -> mayContainStatus(ledger.leaf(leaf), pseudonym))
+                .findFirst()
+                .map(ledger::receipt);
+    }
+
+    /**
+     * Returns whether a record may contain the case's status. In a multi-case record, each transition identifies its
+     * own case. A record with no public transitions could contain any status, so it matches and its recipient sees that
+     * the status is unknown.
+     */
+    static boolean mayContainStatus(Leaf leaf, String pseudonym) {
+        try {
+            JsonNode record = JSON.readTree(leaf.publicPart());
+            if (record.has("transitionsHash") && record.path("transitions").isEmpty()) {
+                return true;
+            }
+            for (JsonNode transition : record.path("transitions")) {
+                JsonNode caseName = transition.has("case") ? transition.path("case") : record.path("case");
+                if (transition.path("type").asText().equals("status")
+                        && caseName.asText().equals(pseudonym)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            throw new EngineException.Failed("leaf " + leaf.index() + " is not a record", e);
+        }
+    }
+
+    /**
+     * Returns whether a record belongs to one case. A multi-case record has its own seed, and a viewer of one case must
+     * not be able to open another's values.
+     */
+    private static boolean isSingleCase(PrivatePart part) {
+        return part.seed().length == 0;
+    }
+
+    private interface DisclosureFilter {
+        CommittedValue apply(CommittedValue value, PrivatePart part);
+    }
+
+    private Receipt receipt(byte[] caseSalt, long index, DisclosureFilter filter) {
+        Receipt receipt = ledger.receipt(index);
+        Leaf leaf = ledger.leaf(index);
+        List<CommittedValue> values = decryptor.apply(leaf)
+                .map(part -> CommittedValueResolver.resolveAll(leaf, part, caseSalt).stream()
+                        .map(value -> isSingleCase(part) ? filter.apply(value, part) : value.withheld())
+                        .toList())
+                .orElse(List.of());
+        return values.isEmpty() ? receipt : receipt.withValues(values);
+    }
+}

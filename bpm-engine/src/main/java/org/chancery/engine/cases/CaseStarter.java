@@ -1,0 +1,215 @@
+package org.chancery.engine.cases;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.CaseNumberGenerator;
+import org.chancery.engine.persistence.CaseSubjectIds;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.SubmittedPersonalData;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.release.ScheduledDeployer;
+import org.chancery.engine.form.FormInputValidator;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.admin.ServiceSuspensionRepository;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardIdScheme;
+import org.chancery.ledger.SubjectKeyStore;
+import org.operaton.bpm.engine.RuntimeService;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
+
+/** Submits an application: validates the form, separates personal values and starts the case's process. */
+final class CaseStarter {
+
+    /** Error code used when another version becomes active during a submission. */
+    private static final String VERSION_REPLACED = "case.version-replaced";
+
+    private static final int MAX_ATTEMPTS = 3;
+
+    private final TransactionRunner transactions;
+    private final DefaultModelService models;
+    private final ScheduledDeployer deployer;
+    private final RuntimeService runtime;
+    private final SubjectKeyStore keys;
+    private final CaseKeyProvider caseKeys;
+    private final FormInputValidator input;
+    private final DuplicateSubmissionFinder duplicates;
+    private final CaseNumberGenerator numbers;
+    private final ShardContext shard;
+    private final Clock clock;
+
+    CaseStarter(
+            TransactionRunner transactions,
+            DefaultModelService models,
+            ScheduledDeployer deployer,
+            RuntimeService runtime,
+            SubjectKeyStore keys,
+            FormInputValidator input,
+            ShardContext shard,
+            Clock clock) {
+        this.transactions = transactions;
+        this.models = models;
+        this.deployer = deployer;
+        this.runtime = runtime;
+        this.keys = keys;
+        this.caseKeys = new CaseKeyProvider(keys);
+        this.input = input;
+        this.duplicates = new DuplicateSubmissionFinder(transactions, models, keys, input);
+        this.numbers = new CaseNumberGenerator(clock, ShardIdScheme.caseNumberSuffix(shard.name()));
+        this.shard = shard;
+        this.clock = clock;
+    }
+
+    String start(Actor actor, String service, Map<String, Object> entered, String idempotencyKey) {
+        if (!actor.hasRole(Role.APPLICANT)) {
+            throw new NotPermitted("case.applicants-only", Map.of());
+        }
+        IdempotencyKey requestKey = IdempotencyKey.of(actor, service, entered, idempotencyKey);
+        return duplicates.findCaseNumber(requestKey, entered).orElseGet(() -> {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return startLatestVersion(actor, service, entered, requestKey);
+                } catch (NotPermitted | EngineException.NotFound | EngineException.InvalidInput rejection) {
+                    // checked only after a rejection, so the normal path has no extra cost
+                    boolean versionChanged = deployer.awaitDueDeployments() || rejection.code().equals(VERSION_REPLACED);
+                    if (!versionChanged || attempt == MAX_ATTEMPTS) {
+                        throw rejection;
+                    }
+                }
+            }
+        });
+    }
+
+    private String startLatestVersion(Actor actor, String service, Map<String, Object> entered, IdempotencyKey requestKey) {
+        shard.replicateModels();
+        ProcessDefinition definition = models.requireLatestActive(service);
+        ServiceSuspensionRepository.requireNotSuspended(shard, transactions, service);
+        FormSchema form = startForm(definition);
+        Map<String, Object> values = input.validate(form, entered);
+        try {
+            return ActorContext.runAs(actor, () -> submit(actor, definition, form, values, requestKey));
+        } catch (EngineException e) {
+            return findConcurrentDuplicate(requestKey, entered).orElseThrow(() -> e);
+        }
+    }
+
+    /** Finds the case if a concurrent identical call has created it. */
+    private Optional<String> findConcurrentDuplicate(IdempotencyKey requestKey, Map<String, Object> entered) {
+        try {
+            return duplicates.findCaseNumber(requestKey, entered);
+        } catch (EngineException.NoQuorum | EngineException.NotCurrent unavailable) {
+            return Optional.empty(); // these errors imply that nothing changed, which only the original error can establish
+        }
+    }
+
+    private FormSchema startForm(ProcessDefinition definition) {
+        return models.files()
+                .process(definition.getId())
+                .startForm()
+                .map(form -> models.files().form(definition.getId(), form))
+                .orElseThrow(() -> new EngineException.NotFound("service", definition.getKey()));
+    }
+
+    private String submit(
+            Actor actor, ProcessDefinition definition, FormSchema form, Map<String, Object> values, IdempotencyKey requestKey) {
+        caseKeys.requireNotErased(actor.personId());
+        CaseSubjectIds persons = new CaseSubjectIds(actor.personId(), requestKey.hash());
+        SubmittedPersonalData personal = SubmittedPersonalData.ofStartForm(form, values, persons);
+        Map<String, byte[]> subjectKeys = caseKeys.getOrCreate(personal.personsIncluding(forms(definition)));
+        TreeMap<String, byte[]> usedKeys = new TreeMap<>(subjectKeys);
+        usedKeys.keySet().retainAll(personal.persons());
+        String jurisdiction = models.files().process(definition.getId()).jurisdictionOf(values);
+        return shard.submit(transactions, jurisdiction, connection -> {
+            requireNoConfirmedErasure(connection, actor.personId());
+            CaseRepository cases = new CaseRepository(connection);
+            String number = numbers.next(
+                    definition.getKey(), candidate -> cases.findByNumber(candidate).isPresent());
+            cases.insert(newEntity(
+                    actor, definition, title(form, values, definition), number, requestKey.hash(), requestKey.contentHash(usedKeys)));
+            cases.updateJurisdiction(number, jurisdiction);
+            Map<String, Object> variables = new HashMap<>();
+            variables.put("applicant", actor.personId());
+            variables.put("caseNumber", number);
+            variables.put("organisation", actor.organisation());
+            form.fields().stream()
+                    .filter(field -> !field.personal())
+                    // set absent fields to null so that FEEL and JUEL can resolve them
+                    .forEach(field -> variables.put(field.key(), values.get(field.key())));
+            Map<String, String> commitments = personal.store(new PersonalFieldRepository(connection, keys), number, subjectKeys);
+            String root = runtime.startProcessInstanceById(definition.getId(), number, variables)
+                    .getProcessInstanceId();
+            new CaseEventRecorder(connection, root).recordEntered(commitments);
+            // a key may have been erased since it was created
+            caseKeys.requireNotErased(actor.personId());
+            subjectKeys.keySet().forEach(caseKeys::requireNotErased);
+            if (!deployer.isStillActive(
+                    connection, new ModelRevisionRef.DeployedVersion(definition.getKey(), definition.getVersion()))) {
+                throw new NotPermitted(VERSION_REPLACED, Map.of());
+            }
+            return number;
+        });
+    }
+
+    /**
+     * Rejects an applicant whose erasure is confirmed but unfinished, because the new case would be erased without
+     * review. Also locks pending requests so they cannot be confirmed until this transaction ends.
+     */
+    private static void requireNoConfirmedErasure(Connection connection, String applicant) {
+        if (new ErasureRepository(connection).lockOpen(applicant).stream().anyMatch(erasure -> erasure.state() == State.CONFIRMED)) {
+            throw new NotPermitted("person.erasing", Map.of());
+        }
+    }
+
+    /** Returns all forms of the process. Their subject keys are created up front so that clerks need not wait. */
+    private List<FormSchema> forms(ProcessDefinition definition) {
+        ProcessMetadata process = models.files().process(definition.getId());
+        return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+                .distinct()
+                .map(key -> models.files().form(definition.getId(), key))
+                .toList();
+    }
+
+    private CaseEntity newEntity(
+            Actor actor, ProcessDefinition definition, String title, String number, String key, String content) {
+        return new CaseEntity(
+                number,
+                "",
+                definition.getKey(),
+                definition.getId(),
+                title,
+                actor.personId(),
+                actor.organisation(),
+                Status.OPEN,
+                clock.instant(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                key,
+                content);
+    }
+
+    private static String title(FormSchema form, Map<String, Object> values, ProcessDefinition definition) {
+        return form.title(values)
+                .orElse(Optional.ofNullable(definition.getName()).orElse(definition.getKey()));
+    }
+}

@@ -1,0 +1,181 @@
+package org.chancery.engine.cases;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.DecisionReevaluation;
+import org.chancery.engine.backtest.CaseRecordLocator;
+import org.chancery.engine.backtest.DecisionReevaluator;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseLeafRepository;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.authorization.CaseAccessPolicy;
+import org.chancery.engine.authorization.CaseAccessPolicy.Visibility;
+import org.chancery.engine.task.ActorAuthority;
+import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.Receipt;
+
+/** Implements the case service. Each call checks what the actor may see and reads in one transaction. */
+final class DefaultCaseService implements CaseService {
+
+    private final TransactionRunner transactions;
+    private final CaseStarter starter;
+    private final CaseAccessPolicy rights;
+    private final CaseFieldReader fields;
+    private final CasePositionReader position;
+    private final AuditTrailReader trail;
+    private final CaseReceiptFactory receipts;
+    private final HistoricCaseReader pastViews;
+    private final DecisionReevaluator reevaluator;
+
+    DefaultCaseService(
+            TransactionRunner transactions,
+            CaseStarter starter,
+            CaseAccessPolicy rights,
+            CaseFieldReader fields,
+            CasePositionReader position,
+            AuditTrailReader trail,
+            CaseReceiptFactory receipts,
+            HistoricCaseReader pastViews,
+            DecisionReevaluator reevaluator) {
+        this.transactions = transactions;
+        this.starter = starter;
+        this.rights = rights;
+        this.fields = fields;
+        this.position = position;
+        this.trail = trail;
+        this.receipts = receipts;
+        this.pastViews = pastViews;
+        this.reevaluator = reevaluator;
+    }
+
+    @Override
+    public String start(Actor actor, String service, Map<String, Object> form, String idempotencyKey) {
+        return starter.start(actor, service, form, idempotencyKey);
+    }
+
+    @Override
+    public List<Summary> list(Actor actor, String query, int offset, int limit) {
+        return transactions.run(connection -> {
+            CaseRepository cases = new CaseRepository(connection);
+            List<CaseEntity> found = CaseAccessPolicy.canSeeAllCases(actor)
+                    ? cases.findAll(query, offset, limit)
+                    : cases.findVisibleTo(actor, ActorAuthority.of(actor).workScopes(), query, offset, limit);
+            return found.stream().map(CaseEntity::summary).toList();
+        });
+    }
+
+    @Override
+    public View view(Actor actor, String caseNumber) {
+        return transactions.run(connection -> withVisibleCase(
+                connection,
+                actor,
+                caseNumber,
+                (caseEntity, visibility) -> new View(
+                        caseEntity.summary(),
+                        caseEntity.definitionId(),
+                        position.tokens(caseEntity),
+                        position.passedElements(caseEntity),
+                        position.incidents(caseEntity),
+                        fields.read(connection, caseEntity, visibility))));
+    }
+
+    @Override
+    public View view(Actor actor, String caseNumber, long leaf) {
+        VisibleCase visible = transactions.run(connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
+            requireLeaf(connection, caseEntity, leaf);
+            return VisibleCase.of(connection, caseEntity, visibility);
+        }));
+        return pastViews.view(
+                visible.caseEntity(),
+                visible.visibility(),
+                visible.leaves().stream().filter(item -> item <= leaf).toList());
+    }
+
+    /** Returns the fields visible to a user who reviews the handling of a case without being involved in it. */
+    List<Field> fieldsForReviewer(Connection connection, CaseEntity caseEntity) {
+        return fields.read(connection, caseEntity, rights.outsiderVisibility(caseEntity)).stream()
+                .filter(field -> field.state() == Field.State.SHOWN)
+                .toList();
+    }
+
+    private void requireLeaf(Connection connection, CaseEntity caseEntity, long leaf) {
+        if (!trail.containsLeaf(connection, caseEntity, leaf)) {
+            throw new EngineException.NotFound("transition", caseEntity.number() + "/" + leaf);
+        }
+    }
+
+    @Override
+    public List<Step> auditTrail(Actor actor, String caseNumber) {
+        return transactions.run(connection -> withVisibleCase(
+                connection,
+                actor,
+                caseNumber,
+                (caseEntity, visibility) -> StaffIdResolver.resolveAll(trail.read(connection, caseEntity, visibility), connection, caseEntity)));
+    }
+
+    @Override
+    public Receipt receipt(Actor actor, String caseNumber, long leaf) {
+        VisibleCase visible = transactions.run(connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
+            requireLeaf(connection, caseEntity, leaf);
+            return VisibleCase.of(connection, caseEntity, visibility);
+        }));
+        return receipts.receiptForViewer(visible.salt(), visible.visibility(), leaf);
+    }
+
+    @Override
+    public List<DecisionReevaluation> reevaluateDecisions(Actor actor, String caseNumber, long leaf) {
+        Map.Entry<CaseRecordLocator, Visibility> visible =
+                transactions.run(connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> {
+                    requireLeaf(connection, caseEntity, leaf);
+                    return Map.entry(CaseRecordLocator.of(connection, caseEntity.number(), caseEntity.rootId()), visibility);
+                }));
+        return reevaluator.reevaluateAll(visible.getKey(), leaf, visible.getValue());
+    }
+
+    @Override
+    public CaseProofPage proofPage(Actor actor, String caseNumber) {
+        VisibleCase visible = transactions.run(
+                connection -> withVisibleCase(connection, actor, caseNumber, (caseEntity, visibility) -> VisibleCase.of(connection, caseEntity, visibility)));
+        return receipts.proofPage(visible.caseEntity(), visible.salt(), visible.visibility(), visible.leaves());
+    }
+
+    /** A case, the user's visibility of it and the data needed to disclose its records. */
+    private record VisibleCase(CaseEntity caseEntity, Visibility visibility, byte[] salt, List<Long> leaves) {
+
+        static VisibleCase of(Connection connection, CaseEntity caseEntity, Visibility visibility) {
+            CaseLeafRepository leaves = new CaseLeafRepository(connection);
+            byte[] salt = leaves.salt(caseEntity.rootId())
+                    .orElseThrow(() -> new IllegalStateException("the case " + caseEntity.number() + " has no salt"));
+            return new VisibleCase(caseEntity, visibility, salt, leaves.findByCase(caseEntity.number()));
+        }
+    }
+
+    @Override
+    public Optional<Receipt> latestStatus(long leaf) {
+        record CaseRef(String pseudonym, List<Long> leaves) {}
+        Optional<CaseRef> caseRef = transactions.run(connection -> {
+            CaseLeafRepository leaves = new CaseLeafRepository(connection);
+            return leaves.findSingleCase(leaf)
+                    .flatMap(new CaseRepository(connection)::findByNumber)
+                    .flatMap(caseEntity -> leaves.pseudonym(caseEntity.rootId())
+                            .map(pseudonym -> new CaseRef(pseudonym, leaves.findByCase(caseEntity.number()))));
+        });
+        return caseRef.flatMap(item -> receipts.latestStatus(item.pseudonym(), item.leaves()));
+    }
+
+    /** Applies a function to a visible case. A case hidden from the user is reported as not found. */
+    private <T> T withVisibleCase(Connection connection, Actor actor, String number, BiFunction<CaseEntity, Visibility, T> action) {
+        CaseRepository cases = new CaseRepository(connection);
+        return cases.findByNumber(number)
+                .flatMap(caseEntity -> rights.visibility(actor, caseEntity, cases).map(visibility -> action.apply(caseEntity, visibility)))
+                .orElseThrow(() -> new EngineException.NotFound("case", number));
+    }
+}

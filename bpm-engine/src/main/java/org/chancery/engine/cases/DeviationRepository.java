@@ -1,0 +1,133 @@
+package org.chancery.engine.cases;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.CaseCertificationService.Person;
+import org.chancery.engine.CaseCertificationService.FindingRef;
+import org.chancery.engine.gate.RecordDigests;
+import org.chancery.engine.register.RegisterRepository;
+
+/**
+ * Stores the proposed reasons for deviations and their confirmations in the gated registers, so they are rebuilt and
+ * audited like other engine rows. Reasons are numbered from 0; a reason's ledger entry is found by the record's own
+ * numbering.
+ */
+final class DeviationRepository {
+
+    /** Maximum number of proposed reasons per deviation. */
+    static final int MAX_REASONS = 10;
+
+    private static final String REASONS = "chancery.deviation-grounds";
+    private static final String CONFIRMED = "chancery.deviations-recorded";
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final TypeReference<Map<String, String>> STRING_MAP = new TypeReference<>() {};
+
+    private final RegisterRepository registers;
+    private final String caseNumber;
+
+    DeviationRepository(Connection connection, String caseNumber) {
+        this.registers = new RegisterRepository(connection);
+        this.caseNumber = caseNumber;
+    }
+
+    /** A proposed reason and its author. */
+    record ProposedReason(Person by, String reason) {}
+
+    /** @param reasonIndex index of the confirmed reason */
+    record Confirmed(Person by, int reasonIndex) {}
+
+    /** Returns the proposed reasons, oldest first. */
+    List<ProposedReason> findReasons(FindingRef deviation) {
+        List<ProposedReason> reasons = new ArrayList<>();
+        for (Optional<String> next = findReason(deviation, 0); next.isPresent(); next = findReason(deviation, reasons.size())) {
+            Map<String, String> value = fromJson(next.get());
+            reasons.add(new ProposedReason(toPerson(value), value.get("ground")));
+        }
+        return reasons;
+    }
+
+    private Optional<String> findReason(FindingRef deviation, int number) {
+        return registers.find(REASONS, key(deviation) + " " + number);
+    }
+
+    Optional<Confirmed> findConfirmation(FindingRef deviation) {
+        return registers
+                .find(CONFIRMED, legacyKey(deviation))
+                .or(() -> registers.find(CONFIRMED, fingerprintKey(deviation)))
+                .map(DeviationRepository::fromJson)
+                .map(value -> new Confirmed(toPerson(value), Integer.parseInt(value.get("number"))));
+    }
+
+    /** @return false, with nothing changed, if another reason was added concurrently */
+    boolean addReason(FindingRef deviation, int number, Person by, String reason) {
+        return registers.putIfAbsent(REASONS, key(deviation) + " " + number, toJson(by, "ground", reason));
+    }
+
+    /** @return false, with nothing changed, if the deviation is already confirmed */
+    boolean confirm(FindingRef deviation, int number, Person by) {
+        return findConfirmation(deviation).isEmpty()
+                && registers.putIfAbsent(CONFIRMED, fingerprintKey(deviation), toJson(by, "number", String.valueOf(number)));
+    }
+
+    /** Returns the key for reasons. Those that predate fingerprints keep their shared legacy key. */
+    private String key(FindingRef deviation) {
+        String legacy = legacyKey(deviation);
+        return registers.find(REASONS, legacy + " 0").isPresent() ? legacy : fingerprintKey(deviation);
+    }
+
+    /** Returns the pre-fingerprint key, which applies to all findings with the same entry, element and code. */
+    private String legacyKey(FindingRef deviation) {
+        return key(deviation, deviation.element() + "\n" + deviation.code());
+    }
+
+    private String fingerprintKey(FindingRef deviation) {
+        return key(deviation, deviation.element() + "\n" + deviation.code() + "\n" + deviation.mark());
+    }
+
+    private String key(FindingRef deviation, String name) {
+        return caseNumber + " " + deviation.leaf() + " " + RecordDigests.hash(name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String toJson(Person by, String name, String value) {
+        try {
+            return JSON.writeValueAsString(Map.of(
+                    "by",
+                    by.id(),
+                    "org",
+                    by.organisation(),
+                    "role",
+                    by.role().name(),
+                    "at",
+                    by.at().toString(),
+                    name,
+                    value));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot serialise a register entry", e);
+        }
+    }
+
+    private static Map<String, String> fromJson(String value) {
+        try {
+            return JSON.readValue(value, STRING_MAP);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot parse a register entry", e);
+        }
+    }
+
+    private static Person toPerson(Map<String, String> value) {
+        return new Person(
+                value.get("by"),
+                value.get("org"),
+                Actor.Role.valueOf(value.get("role")),
+                Instant.parse(value.get("at")));
+    }
+}

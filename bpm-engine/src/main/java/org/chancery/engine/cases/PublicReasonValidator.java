@@ -1,0 +1,121 @@
+package org.chancery.engine.cases;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.sql.Connection;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.InvalidInput.Problem;
+import org.chancery.engine.CaseCertificationService;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * Validates reasons, which are stored permanently in the ledger as plaintext. It cannot detect every name, so it
+ * rejects what it can recognise: the case's personal values, its title, and numbers as long as case, telephone or
+ * identity numbers.
+ */
+public final class PublicReasonValidator {
+
+    private static final Pattern ALLOWED_TEXT = Pattern.compile("(?U)[^\\p{Cntrl}{}\\u2028\\u2029]*");
+    private static final Pattern LONG_NUMBER = Pattern.compile("\\p{Nd}([\\p{Z}\\p{P}\\p{S}]{0,2}\\p{Nd}){6,}");
+    private static final Pattern CITATION =
+            Pattern.compile("(?<!\\d)(19|20)\\d\\d(-\\d\\d-\\d\\d|[〕\\])/] ?\\d{1,4})(?![ -]?\\d)");
+    private static final Pattern SEPARATORS = Pattern.compile("[\\p{Z}\\p{P}\\p{S}]");
+    /** Shorter values, such as a share of 5, occur in many texts by chance. */
+    private static final int MIN_VALUE_LENGTH = 2;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final SubjectKeyStore keys;
+
+    PublicReasonValidator(SubjectKeyStore keys) {
+        this.keys = keys;
+    }
+
+    /** Validates a reason against a case and returns the text to record. */
+    String validate(Connection connection, CaseEntity caseEntity, String entered) {
+        String reason = validateFormat(entered);
+        String normalized = normalize(reason);
+        List<String> values = new ArrayList<>(List.of(caseEntity.title(), caseEntity.number()));
+        new PersonalFieldRepository(connection, keys)
+                .findByCase(caseEntity.number())
+                .values()
+                .forEach(decrypted -> decrypted.value().ifPresent(value -> values.addAll(texts(value))));
+        if (values.stream()
+                .map(PublicReasonValidator::normalize)
+                .filter(PublicReasonValidator::isIdentifying)
+                .anyMatch(normalized::contains)) {
+            throw invalidReason("deviation.ground-personal", Map.of());
+        }
+        return reason;
+    }
+
+    /** Runs the checks that need no case and returns the text to record. */
+    public static String validateFormat(String entered) {
+        return validateFormat(entered, UnaryOperator.identity());
+    }
+
+    /** Validates a release reason, which may cite laws by year and number or by date. */
+    static String validateReleaseReason(String entered) {
+        return validateFormat(entered, reason -> CITATION.matcher(reason).replaceAll("law"));
+    }
+
+    /** @param removeAllowedNumbers removes the parts that may contain long numbers */
+    private static String validateFormat(String entered, UnaryOperator<String> removeAllowedNumbers) {
+        String reason = entered.strip();
+        int length = reason.codePointCount(0, reason.length());
+        if (length < CaseCertificationService.MIN_REASON_LENGTH
+                || length > CaseCertificationService.MAX_REASON_LENGTH
+                || !ALLOWED_TEXT.matcher(reason).matches()) {
+            throw invalidReason("deviation.ground-length", Map.of("min", CaseCertificationService.MIN_REASON_LENGTH, "max", CaseCertificationService.MAX_REASON_LENGTH));
+        }
+        if (LONG_NUMBER.matcher(removeAllowedNumbers.apply(toNfkc(reason))).find()) {
+            throw invalidReason("deviation.ground-number", Map.of());
+        }
+        return reason;
+    }
+
+    /** Converts full-width digits and letters, as produced by input methods, to their plain forms. */
+    private static String toNfkc(String text) {
+        return Normalizer.normalize(text, Normalizer.Form.NFKC);
+    }
+
+    /** Normalises text so that spaces or punctuation inside a name do not prevent a match. */
+    private static String normalize(String text) {
+        return SEPARATORS.matcher(toNfkc(text).toLowerCase(Locale.ROOT)).replaceAll("");
+    }
+
+    /** Requires a letter: two Chinese characters can be a name, but two digits are only a share. */
+    private static boolean isIdentifying(String value) {
+        return value.length() >= MIN_VALUE_LENGTH && value.codePoints().anyMatch(Character::isLetter);
+    }
+
+    /** Returns the value and, for a JSON list of persons, each string in it. */
+    private static List<String> texts(String value) {
+        List<String> texts = new ArrayList<>(List.of(value));
+        parseArray(value).ifPresent(list -> list.forEach(entry -> entry.forEach(member -> texts.add(member.asText()))));
+        return texts;
+    }
+
+    private static Optional<JsonNode> parseArray(String value) {
+        try {
+            return Optional.of(JSON.readTree(value)).filter(JsonNode::isArray);
+        } catch (JsonProcessingException notJson) {
+            return Optional.empty();
+        }
+    }
+
+    private static InvalidInput invalidReason(String code, Map<String, Object> details) {
+        return new InvalidInput(List.of(new Problem("ground", code, details)));
+    }
+}

@@ -1,0 +1,19 @@
+package org.chancery.engine.cluster;
+
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.RowRestoration;
+
+/** Records in the ledger that rows in a node's database are restored. Idempotent. */
+public interface RestorationService {
+
+    /**
+     * Records a restoration requested by an administrator.
+     *
+     * @throws EngineException.NotPermitted for other users; nothing is recorded
+     */
+    void recordByAdministrator(Actor administrator, RowRestoration restoration);
+
+    /** Records a restoration that the node's operator ran from the command line, without signing in. */
+    void recordByOperator(RowRestoration restoration);
+}

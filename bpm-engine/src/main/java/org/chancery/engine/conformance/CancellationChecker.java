@@ -1,0 +1,87 @@
+package org.chancery.engine.conformance;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Checks cancelled activity instances and processes: that they were open, and what could have cancelled them. */
+final class CancellationChecker {
+
+    private final ReplayedCaseState state;
+    private final RecordCheckState recordState;
+    private final FindingCollector findings;
+    private final AsyncEventChecker events;
+
+    CancellationChecker(ReplayedCaseState state, RecordCheckState recordState, EventTimingChecker timers, FindingCollector findings) {
+        this.state = state;
+        this.recordState = recordState;
+        this.findings = findings;
+        this.events = new AsyncEventChecker(timers);
+    }
+
+    /**
+     * Checks a cancellation. An instance without a tag has no recorded start, because it started and was cancelled in
+     * the same record.
+     *
+     * @param starter starts such an instance
+     */
+    void check(RecordStep step, Function<RecordStep, Optional<ReplayedActivity>> starter) {
+        Optional<ReplayScope> process = state.endedProcess(step);
+        if (process.isPresent()) {
+            cancelProcess(step, process.get());
+            return;
+        }
+        Optional<ReplayedActivity> activity = state.activity(step.instance()).or(() -> Optional.ofNullable(recordState.removed.get(step.instance())));
+        if (activity.isEmpty() && step.instance().isEmpty() && wasWaitingToken(step)) {
+            return;
+        }
+        if (activity.isEmpty() && step.instance().isEmpty()) {
+            activity = starter.apply(step);
+            activity.ifPresent(state::open);
+        } else if (activity.isEmpty() && !(state.isCompensating() && trySelfCompensation(step))) {
+            findings.addDeviation(step, step.element(), state.ended ? "after-end" : "not-begun", Map.of());
+        }
+        activity.ifPresent(cancelled -> {
+            markRemoved(cancelled);
+            state.close(cancelled);
+            register(step, cancelled);
+        });
+    }
+
+    private boolean wasWaitingToken(RecordStep step) {
+        return recordState.interventions.stream()
+                .anyMatch(intervention -> intervention instanceof ReplayedModification modification && modification.consumeCancelledToken(step.node()));
+    }
+
+    private void register(RecordStep step, ReplayedActivity activity) {
+        recordState.cancelled.add(
+                new RecordCheckState.Cancellation(activity, step, events.checkBoundaryEvents(step, activity), events.checkEventSubprocesses(step, activity.scope)));
+    }
+
+    /** The engine records a self-compensating subprocess as a cancellation with a new tag. */
+    private boolean trySelfCompensation(RecordStep step) {
+        return state.reopenForSelfCompensation(step.instance(), step.element()).isPresent();
+    }
+
+    /** Remembers removed instances, because children may be recorded after their cancelled parent. */
+    private void markRemoved(ReplayedActivity activity) {
+        recordState.removed.put(activity.tag, activity);
+        activity.childScope.ifPresent(inside -> List.copyOf(inside.activities).forEach(this::markRemoved));
+    }
+
+    private void cancelProcess(RecordStep step, ReplayScope scope) {
+        boolean emptied = scope.isEmpty() && recordState.interventions.stream().anyMatch(ReplayedModification.class::isInstance);
+        recordState.allowCancellation(scope);
+        List.copyOf(scope.activities).forEach(this::markRemoved);
+        state.close(scope);
+        if (scope.owner.isEmpty()) {
+            state.end(step);
+            if (!emptied) {
+                findings.addDeviation(step, scope.node.id(), "stopped-from-outside", Map.of());
+            }
+        } else {
+            register(step, new ReplayedActivity(step.instance(), scope.node, scope, false, "", scope.since));
+        }
+    }
+}

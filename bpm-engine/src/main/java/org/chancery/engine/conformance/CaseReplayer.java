@@ -1,0 +1,393 @@
+package org.chancery.engine.conformance;
+
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.conformance.ProcessNode.Kind;
+
+/**
+ * Replays one case's transitions against its model. Handles starts and ends; see also {@link CancellationChecker} and
+ * {@link OutgoingFlowTracker}.
+ */
+final class CaseReplayer {
+
+    /** Transition types that do not move a case's tokens. */
+    private static final Set<String> NON_FLOW_TRANSITIONS = Set.of(
+            "entered",
+            "delegated",
+            "defects-notice",
+            "attached",
+            "attachment-withdrawn",
+            "status",
+            "twin-read",
+            "rated",
+            "rating-settled",
+            "alert-case-opened",
+            "incident",
+            "incident-resolved",
+            "job-failed",
+            "retries",
+            "message-sent",
+            "message-received",
+            "message-delivered",
+            "message-returned");
+
+    private final VerifiedModelCache models;
+    private final FeelEvaluator feel;
+    private final DeploymentTracker deployments;
+    private final FindingCollector findings;
+    private final ReplayedCaseState state = new ReplayedCaseState();
+    private final EventTimingChecker timers;
+    private final TaskAuthorizationChecker assignments;
+    private final ErasureChecker erasures;
+    private final SlaConformanceChecker slaClock;
+    private RecordCheckState recordState = new RecordCheckState();
+    private Optional<RecordStep> last = Optional.empty();
+    /**
+     * The first entry that cannot be checked, because of a missing model, an unreadable record or a checker failure.
+     */
+    private long checkableUntil = Long.MAX_VALUE;
+
+    CaseReplayer(String caseName, VerifiedModelCache models, FeelEvaluator feel, DeploymentTracker deployments) {
+        this.models = models;
+        this.feel = feel;
+        this.deployments = deployments;
+        findings = new FindingCollector(caseName);
+        timers = new EventTimingChecker(feel, findings);
+        assignments = new TaskAuthorizationChecker(state, findings);
+        erasures = new ErasureChecker(state, findings);
+        slaClock = new SlaConformanceChecker(state, findings);
+    }
+
+    ReplayedCaseState state() {
+        return state;
+    }
+
+    FindingCollector findings() {
+        return findings;
+    }
+
+    EventTimingChecker timers() {
+        return timers;
+    }
+
+    /** Returns whether checking has stopped, for both deviations and omissions. */
+    boolean isUncheckable() {
+        return checkableUntil < Long.MAX_VALUE;
+    }
+
+    /** Reports a record that does not disclose what happened. Nothing after it can be checked. */
+    void reportHidden(long leaf, String code) {
+        findings.add(CheckerFinding.Kind.NOT_JUDGED, leaf, -1, "", code, Map.of());
+        stopCheckingFrom(leaf);
+    }
+
+    private void stopCheckingFrom(long leaf) {
+        checkableUntil = Math.min(checkableUntil, leaf);
+    }
+
+    /**
+     * Checks the next transition. If the checker itself fails, the case's position is lost and checking stops; earlier
+     * findings remain.
+     */
+    void apply(RecordStep step) {
+        try {
+            if (DeviationRecordChecker.accepts(step)) {
+                last = Optional.of(step);
+                new DeviationRecordChecker(state, findings, checkableUntil).check(step);
+            } else if (erasures.tryCheck(step, isUncheckable())) {
+                last = Optional.of(step);
+            } else if (isUncheckable()) {
+                detectEnd(step);
+            } else {
+                last = Optional.of(step);
+                check(step);
+            }
+        } catch (RuntimeException | StackOverflowError e) {
+            onCheckerFailure(step, e);
+        }
+    }
+
+    /** Reports a failure. A stack overflow is caused by deeply nested input; other JVM errors stop the checker. */
+    private void onCheckerFailure(RecordStep step, Throwable failure) {
+        findings.add(
+                CheckerFinding.Kind.NOT_JUDGED,
+                step.leaf(),
+                step.number(),
+                step.element(),
+                "judge-failed",
+                CheckerErrorDetails.details(failure));
+        stopCheckingFrom(step.leaf());
+        detectEnd(step);
+    }
+
+    /** Trusts the record for the end of an uncheckable case, since its certificate is not due before then. */
+    private void detectEnd(RecordStep step) {
+        boolean end = step.type().equals("completed") || step.type().equals("cancelled");
+        boolean atRoot = step.instance().isEmpty() && step.scope().isEmpty();
+        boolean process =
+                step.model().filter(model -> model.key().equals(step.element())).isPresent();
+        if (end && atRoot && process && !state.ended) {
+            state.end(step);
+        }
+    }
+
+    private void check(RecordStep step) {
+        timers.observeTime(step);
+        if (SlaConformanceChecker.accepts(step)) {
+            slaClock.check(step);
+            return;
+        }
+        switch (step.type()) {
+            case "started" -> startActivity(step).ifPresent(state::open);
+            case "passed" ->
+                startActivity(step).ifPresent(activity -> {
+                    state.open(activity);
+                    endActivity(step, activity);
+                });
+            case "completed" -> onCompleted(step);
+            case "cancelled" -> new CancellationChecker(state, recordState, timers, findings).check(step, this::startActivity);
+            case "taken" -> new OutgoingFlowTracker(state, recordState, feel, findings).onFlowTaken(step);
+            case "claimed", "assigned", "released" ->
+                state.activity(step.instance())
+                        .filter(activity -> activity.node.is(Kind.USER))
+                        .ifPresent(activity -> assignments.trackAssignee(step, activity));
+            case "stood-in" -> assignments.separation.recordSubstitution(step);
+            case "variable" -> applyVariables(step);
+            case "decision" ->
+                scopeOf(step)
+                        .ifPresent(scope -> new DecisionChecker(models, deployments, feel, recordState, findings).check(step, scope));
+            case "modified", "migrated", "moved" -> {
+                if (!new InterventionChecker(state, recordState, models, findings).check(step)) {
+                    stopCheckingFrom(step.leaf());
+                }
+            }
+            default -> {
+                if (InterventionChecker.ADMIN_TRANSITIONS.contains(step.type())) {
+                    InterventionChecker.requireRole(step, recordState, findings);
+                } else if (!NON_FLOW_TRANSITIONS.contains(step.type())) {
+                    findings.addUnchecked(step, step.element(), "element-kind", Set.of(step.type()));
+                }
+            }
+        }
+    }
+
+    /** Checks that the record is complete: a transaction is atomic, so it must finish what it started. */
+    void endOfRecord() {
+        if (!isUncheckable()) {
+            try {
+                new RecordEndChecker(state, recordState, feel, findings, last).check();
+                slaClock.endOfRecord(last);
+            } catch (RuntimeException | StackOverflowError e) {
+                onCheckerFailure(last.orElseThrow(), e);
+            }
+        }
+        last.filter(step -> findings.hasDeviationAt(step.leaf()))
+                .ifPresent(step -> step.actor().ifPresent(actor -> state.deviatingActors.put(step.leaf(), actor.key())));
+        recordState = new RecordCheckState();
+        last = Optional.empty();
+    }
+
+    private Optional<ReplayedActivity> startActivity(RecordStep step) {
+        if (state.ended) {
+            findings.addDeviation(step, step.element(), "after-end", Map.of());
+            return Optional.empty();
+        }
+        if (state.root().isEmpty()) {
+            return startCase(step);
+        }
+        Optional<ReplayedActivity> caller = state.activity(step.scope()).filter(activity -> activity.node.is(Kind.CALL) && !activity.multiInstanceBody);
+        if (caller.isPresent()) {
+            startCalledProcess(step, caller.get());
+            return Optional.empty();
+        }
+        Optional<ReplayScope> scope = state.scope(step.scope()).or(() -> state.reopenForHandler(step.scope(), step.element()));
+        if (scope.isEmpty()) {
+            findings.addDeviation(step, step.element(), "scope-closed", Map.of());
+            return Optional.empty();
+        }
+        return startActivity(step, scope.get());
+    }
+
+    private Optional<ReplayedActivity> startCase(RecordStep step) {
+        if (step.model().isEmpty()) {
+            findings.addDeviation(step, step.element(), "model-unknown", Map.of());
+            stopCheckingFrom(step.leaf());
+            return Optional.empty();
+        }
+        ModelRef ref = step.model().get();
+        Optional<ProcessModel> model = models.process(ref);
+        if (model.isEmpty()) {
+            findings.addUnchecked(step, ref.key(), "model-missing", Set.of(ref.hash()));
+            stopCheckingFrom(step.leaf());
+            return Optional.empty();
+        }
+        if (deployments.isSuperseded(ref, step)) {
+            findings.addDeviation(
+                    step,
+                    ref.key(),
+                    "model-superseded",
+                    Map.of("process", ref.key(), "version", String.valueOf(ref.version())));
+        }
+        state.applicant =
+                model.get().exOfficio() ? "" : step.actor().map(RecordStep.StepActor::key).orElse("");
+        ReplayScope scope = state.start(model.get(), ref, "", Optional.empty(), step.timerStart());
+        if (step.element().equals(ref.key())) {
+            return Optional.empty();
+        }
+        findings.addDeviation(step, step.element(), "case-not-begun", Map.of("process", ref.key()));
+        return startActivity(step, scope);
+    }
+
+    private void checkBinding(RecordStep step, ReplayedActivity caller, ModelRef called) {
+        ProcessNode.Binding binding = caller.node.binding();
+        Optional<Boolean> bound = deployments.matchesCallBinding(binding, caller.scope.ref, called, step);
+        if (bound.isEmpty()) {
+            findings.addUnchecked(step, caller.node.id(), "binding", Set.of(binding.toString()));
+        } else if (!bound.get()) {
+            findings.addDeviation(
+                    step,
+                    caller.node.id(),
+                    "other-process",
+                    Map.of("told", called.key() + " " + called.version(), "expected", caller.node.calledElement()));
+        }
+    }
+
+    private void startCalledProcess(RecordStep step, ReplayedActivity caller) {
+        String expected = caller.node.calledElement();
+        boolean dynamic = expected.contains("{");
+        if (!dynamic && !expected.equals(step.element()) || caller.childScope.isPresent() || caller.calledProcessEnded) {
+            findings.addDeviation(
+                    step, caller.node.id(), "other-process", Map.of("told", step.element(), "expected", expected));
+        }
+        if (dynamic) {
+            findings.addUnchecked(step, caller.node.id(), "called", Set.of());
+        }
+        step.model().ifPresent(called -> checkBinding(step, caller, called));
+        Optional<ProcessModel> model = step.model().flatMap(models::process);
+        if (model.isEmpty()) {
+            findings.addUnchecked(step, caller.node.id(), "model-missing", Set.of());
+            stopCheckingFrom(step.leaf());
+            return;
+        }
+        state.start(model.get(), step.model().get(), step.instance(), Optional.of(caller), step.timerStart());
+    }
+
+    private Optional<ReplayedActivity> startActivity(RecordStep step, ReplayScope scope) {
+        boolean body = step.isMultiInstanceBody();
+        String id = step.node();
+        Optional<ProcessNode> node = scope.model.node(id).filter(found -> belongsTo(found, scope, body));
+        if (node.isEmpty()) {
+            findings.addDeviation(step, step.element(), "element-unknown", Map.of());
+            return Optional.empty();
+        }
+        checkModel(step, scope);
+        if (node.get().is(Kind.OTHER)) {
+            findings.addUnchecked(step, id, "element-kind", Set.of());
+        }
+        if (node.get().forCompensation() && node.get().isSubprocess() && scope.multiInstanceBody) {
+            // the engine does not distinguish the events of multiple such instances
+            findings.addUnchecked(step, id, "element-kind", Set.of());
+            stopCheckingFrom(step.leaf());
+            return Optional.empty();
+        }
+        ActivationChecker.Cause cause = new ActivationChecker(state, recordState, timers, instances(), findings).consumeCause(step, scope, node.get());
+        String tag = step.instance().isEmpty() ? "passed " + step.leaf() + " " + step.number() : step.instance();
+        ReplayedActivity activity = new ReplayedActivity(tag, node.get(), scope, body, cause.via(), cause.since());
+        activity.awaitingChild = cause.enclosing();
+        if (scope.model.isInterrupting(node.get())) {
+            recordState.allowSiblingCancellation(activity);
+        }
+        return Optional.of(activity);
+    }
+
+    /**
+     * Returns whether a node belongs to a scope. An instance and its compensation handler belong to their
+     * multi-instance body; the body and all other nodes belong to their parent in the model.
+     */
+    private static boolean belongsTo(ProcessNode node, ReplayScope scope, boolean body) {
+        return scope.multiInstanceBody
+                ? !body && scope.node.id().equals(node.forCompensation() ? node.attachedTo() : node.id())
+                : body == node.multiInstance().isPresent() && node.parent().equals(scope.node.id());
+    }
+
+    private MultiInstanceChecker instances() {
+        return new MultiInstanceChecker(recordState, feel, findings);
+    }
+
+    private void checkModel(RecordStep step, ReplayScope scope) {
+        if (step.model().isPresent() && !step.model().get().equals(scope.ref)) {
+            findings.addDeviation(
+                    step,
+                    step.element(),
+                    "other-model",
+                    Map.of("told", step.model().get().hash(), "expected", scope.ref.hash()));
+        }
+    }
+
+    private void onCompleted(RecordStep step) {
+        Optional<ReplayScope> process = state.endedProcess(step);
+        if (process.isPresent()) {
+            endProcess(step, process.get());
+            return;
+        }
+        if (state.ended) {
+            findings.addDeviation(step, step.element(), "after-end", Map.of());
+            return;
+        }
+        Optional<ReplayedActivity> open =
+                state.activity(step.instance()).filter(activity -> activity.node.id().equals(step.node()));
+        if (open.isEmpty()) {
+            findings.addDeviation(step, step.element(), "not-begun", Map.of());
+            startActivity(step).ifPresent(activity -> {
+                state.open(activity);
+                endActivity(step, activity);
+            });
+            return;
+        }
+        checkModel(step, open.get().scope);
+        endActivity(step, open.get());
+    }
+
+    private void endProcess(RecordStep step, ReplayScope scope) {
+        if (!scope.isEmpty()) {
+            findings.addDeviation(step, scope.node.id(), "unfinished", Map.of("open", scope.openElements()));
+        }
+        state.close(scope);
+        scope.owner.ifPresentOrElse(
+                caller -> {
+                    caller.calledProcessEnded = true;
+                    caller.childScope = Optional.empty();
+                },
+                () -> state.end(step));
+    }
+
+    private void endActivity(RecordStep step, ReplayedActivity activity) {
+        new ActivityEndChecker(state, recordState, timers, assignments, instances(), findings).check(step, activity);
+        state.end(activity);
+        new OutgoingFlowTracker(state, recordState, feel, findings).onActivityEnded(step, activity);
+    }
+
+    private void applyVariables(RecordStep step) {
+        Optional<ReplayScope> scope = state.scope(step.instance());
+        step.facts().forEach((name, value) -> {
+            scope.ifPresent(found -> found.facts.put(name, value));
+            recordState.assigned.computeIfAbsent(name, n -> new ArrayList<>()).add(value);
+        });
+        scope.filter(found -> found.multiInstanceBody && step.facts().containsKey(MultiInstanceChecker.COUNT))
+                .ifPresent(body ->
+                        instances().computeExpectedCount(body, body.node.multiInstance().orElseThrow()));
+    }
+
+    private Optional<ReplayScope> scopeOf(RecordStep step) {
+        return recordState.ruleTasks.stream()
+                .filter(activity -> activity.node.id().equals(step.element()))
+                .reduce((first, last) -> last)
+                .map(activity -> activity.scope)
+                .or(() -> state.scopes().stream()
+                        .filter(scope -> !scope.openInstances(step.element()).isEmpty())
+                        .findFirst())
+                .or(state::root);
+    }
+}

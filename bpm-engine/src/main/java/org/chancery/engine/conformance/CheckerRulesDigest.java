@@ -1,0 +1,94 @@
+package org.chancery.engine.conformance;
+
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.camunda.feel.api.FeelEngineApi;
+import org.operaton.bpm.model.bpmn.Bpmn;
+
+/**
+ * A digest of what determines the checker's results: its own classes and resources, and the versions of its model and
+ * FEEL libraries. Entries checked under another digest are rechecked, so rule changes need no manual version bump.
+ */
+final class CheckerRulesDigest {
+
+    private static final String PACKAGE = CheckerRulesDigest.class.getPackageName().replace('.', '/') + "/";
+
+    private static final Optional<String> DIGEST = compute();
+
+    private CheckerRulesDigest() {}
+
+    /** Returns the digest; empty if the checker's class files cannot be found. */
+    static Optional<String> digest() {
+        return DIGEST;
+    }
+
+    private static Optional<String> compute() {
+        try {
+            URL classUrl = CheckerRulesDigest.class.getResource(CheckerRulesDigest.class.getSimpleName() + ".class");
+            Map<String, String> parts = classUrl == null ? Map.of() : parts(classUrl);
+            return parts.isEmpty() ? Optional.empty() : Optional.of(digest(parts));
+        } catch (IOException | URISyntaxException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> parts(URL classUrl) throws IOException, URISyntaxException {
+        Map<String, String> parts = new TreeMap<>();
+        if (classUrl.openConnection() instanceof JarURLConnection jar) {
+            jar.setUseCaches(false); // otherwise closing it would close a shared cached instance
+            try (JarFile file = jar.getJarFile()) {
+                file.stream()
+                        .filter(entry -> entry.getName().startsWith(PACKAGE) && !entry.isDirectory())
+                        .forEach(entry -> parts.put(entry.getName(), entry.getCrc() + " " + entry.getSize()));
+            }
+        } else if (classUrl.getProtocol().equals("file")) {
+            Path directory = Path.of(classUrl.toURI()).getParent();
+            try (Stream<Path> files = Files.list(directory)) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    parts.put(file.getFileName().toString(), VerifiedModelCache.hash(Files.readAllBytes(file)));
+                }
+            }
+        }
+        if (!parts.isEmpty()) {
+            libraries().forEach(name -> parts.put(name, ""));
+        }
+        return parts;
+    }
+
+    /** Returns the libraries' file names, which include their versions. */
+    private static List<String> libraries() {
+        return Stream.of(FeelEngineApi.class, Bpmn.class)
+                .map(type -> Optional.ofNullable(type.getProtectionDomain().getCodeSource())
+                        .map(CodeSource::getLocation)
+                        .map(URL::toString)
+                        .map(url -> url.replaceAll("[!/]+$", ""))
+                        .map(url -> url.substring(url.lastIndexOf('/') + 1))
+                        .orElse("?"))
+                .toList();
+    }
+
+    private static String digest(Map<String, String> parts) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            parts.forEach((name, text) -> digest.update((name + " " + text + "\n").getBytes(StandardCharsets.UTF_8)));
+            return Base64.getUrlEncoder().withoutPadding().encodeToString(digest.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package org.chancery.engine.conformance;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The public facts available to an expression.
+ *
+ * @param values the recorded values
+ * @param withheld tests whether a fact with this name, if it exists, is non-public
+ */
+public record EvaluationFacts(Map<String, Object> values, Predicate<String> withheld) {
+
+    static EvaluationFacts of(Map<String, Object> values, Set<String> publicNames) {
+        return new EvaluationFacts(values, name -> !publicNames.contains(name) && !values.containsKey(name));
+    }
+}

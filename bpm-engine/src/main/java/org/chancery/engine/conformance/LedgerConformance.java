@@ -1,0 +1,231 @@
+package org.chancery.engine.conformance;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.ledger.CheckerStateStore;
+import org.chancery.ledger.LedgerException;
+
+/** Reads a log's records in order and checks every case for conformance. Uses only public parts. Not thread-safe. */
+public final class LedgerConformance {
+
+    private final VerifiedModelCache models;
+    private final FeelEvaluator feel = new FeelEvaluator();
+    private final TrackedCaseCache cases;
+    private final DeploymentTracker deployments = new DeploymentTracker();
+    private final LedgerTimeTracker times = new LedgerTimeTracker();
+    private final MembershipChangeChecker nodes = new MembershipChangeChecker();
+    private final AnchorChecker anchors = new AnchorChecker();
+    private final TenancyErasureChecker tenancies = new TenancyErasureChecker();
+    private final InstantSource clock;
+    private final List<CheckerFinding> unreadable = new ArrayList<>();
+    /** Ended cases with new records since the last call to {@link #ended}. */
+    private final Set<String> ended = new LinkedHashSet<>();
+
+    private long next;
+
+    /** Creates a checker that holds all cases in memory and trusts the log's timestamps. */
+    public LedgerConformance(ModelFileSource modelSource) {
+        this(modelSource, () -> Instant.MAX);
+    }
+
+    /**
+     * Creates a checker that holds all cases in memory.
+     *
+     * @param clock the checker's clock, an upper bound on the current time regardless of record timestamps
+     */
+    public LedgerConformance(ModelFileSource modelSource, InstantSource clock) {
+        this(modelSource, clock, Optional.empty(), Integer.MAX_VALUE);
+    }
+
+    /** @param limit the number of cases held in memory if there is a store for less recent ones */
+    LedgerConformance(ModelFileSource modelSource, InstantSource clock, Optional<CheckerStateStore> store, int limit) {
+        this.clock = clock;
+        models = new VerifiedModelCache(
+                store.<ModelFileSource>map(known -> new CachingModelSource(modelSource, known)).orElse(modelSource));
+        cases = new TrackedCaseCache(
+                name -> new CaseTracker(name, new CaseReplayer(name, models, feel, deployments), deployments, times),
+                store,
+                limit);
+    }
+
+    /** Returns the pseudonyms of the cases in a record, as far as it can be parsed. */
+    public static Set<String> casesIn(long leaf, byte[] publicPart) {
+        try {
+            Set<String> cases = new LinkedHashSet<>();
+            PublicRecord record = PublicRecord.parse(leaf, publicPart);
+            cases.add(record.caseName());
+            record.steps().forEach(step -> cases.add(step.caseName()));
+            cases.remove("");
+            return cases;
+        } catch (PublicRecord.UnreadableException e) {
+            return e.cases();
+        }
+    }
+
+    /** Returns whether a model that was missing when needed has since become available. */
+    boolean hasRecoveredModels() {
+        return models.hasRecoveredModels();
+    }
+
+    /** Returns the index of the next record to read. */
+    public long next() {
+        return next;
+    }
+
+    /**
+     * Reads the next record.
+     *
+     * @param leaf its index, which must be {@link #next}
+     * @return the record's findings
+     * @throws LedgerException if one of its cases cannot be loaded from the store now; the record is not consumed
+     * @throws CheckerStateStore.StateMismatchException if a case does not match its stored summary
+     */
+    public List<CheckerFinding> read(long leaf, byte[] publicPart) {
+        if (leaf != next) {
+            throw new IllegalArgumentException("record " + next + " is next, not " + leaf);
+        }
+        ParsedEntry entry = ParsedEntry.parse(leaf, publicPart);
+        Map<String, CaseTracker> affected = new LinkedHashMap<>();
+        entry.cases().forEach(name -> affected.put(name, cases.open(name)));
+        next++;
+        cases.beginEntry(affected.values(), leaf, publicPart);
+        List<CheckerFinding> found = read(entry, affected);
+        affected.values().stream()
+                .filter(CaseTracker::hasEnded)
+                .map(CaseTracker::name)
+                .forEach(ended::add);
+        cases.endEntry(leaf);
+        return found;
+    }
+
+    private List<CheckerFinding> read(ParsedEntry entry, Map<String, CaseTracker> affected) {
+        entry.time().ifPresent(time -> {
+            times.observe(entry.leaf(), time);
+            deployments.observeTime(entry.leaf(), times.median());
+        });
+        if (entry.hiddenReason().isPresent()) {
+            return reportHidden(entry.leaf(), entry.hiddenReason().get(), affected);
+        }
+        List<CheckerFinding> found = new ArrayList<>();
+        for (RecordStep step : entry.steps()) {
+            if (MembershipChangeChecker.accepts(step)) {
+                nodes.apply(step).ifPresent(found::add);
+            } else if (AnchorChecker.accepts(step)) {
+                anchors.apply(step).ifPresent(found::add);
+            } else if (TenancyErasureChecker.accepts(step)) {
+                tenancies.apply(step).ifPresent(found::add);
+            } else if (ParsedEntry.isDeployment(step)) {
+                deployments.recordDeployment(times.correct(step));
+            } else if (ParsedEntry.isCaseStep(step)) {
+                affected.get(step.caseName()).apply(step);
+            }
+        }
+        affected.values().forEach(tracker -> found.addAll(tracker.endEntry()));
+        return found;
+    }
+
+    /** Reports a record that does not disclose what happened, for each of its cases or without a case. */
+    private List<CheckerFinding> reportHidden(long leaf, String code, Map<String, CaseTracker> affected) {
+        if (affected.isEmpty()) {
+            CheckerFinding finding = new CheckerFinding(CheckerFinding.Kind.NOT_JUDGED, "", leaf, -1, "", code, Map.of());
+            unreadable.add(finding);
+            return List.of(finding);
+        }
+        return affected.values().stream()
+                .flatMap(tracker -> tracker.reportHidden(leaf, code).stream())
+                .toList();
+    }
+
+    /** Returns a case's result so far; empty if it has no records. */
+    public Optional<CaseConformance> result(String caseName) {
+        return cases.result(caseName, this::omissions);
+    }
+
+    /**
+     * Returns every case's result so far, in start order.
+     *
+     * @throws IllegalStateException if not all cases are in memory
+     */
+    public List<CaseConformance> allResults() {
+        return cases.allResults(this::omissions);
+    }
+
+    /**
+     * Returns results for ended cases: initially all of them, then those with new records since.
+     *
+     * @param limit the maximum per call; the rest are returned by later calls
+     */
+    List<CaseConformance> pollEnded(int limit) {
+        List<String> names = ended.stream().limit(limit).toList();
+        List<CaseConformance> results =
+                names.stream().flatMap(name -> result(name).stream()).toList();
+        names.forEach(ended::remove);
+        return results;
+    }
+
+    /** Returns the findings for uncheckable records that belong to no single case. */
+    public List<CheckerFinding> unreadable() {
+        return List.copyOf(unreadable);
+    }
+
+    /** Persists all cases and returns the remaining state that another instance needs to resume. */
+    byte[] snapshot() {
+        cases.persistAll();
+        CheckerStateWriter out = new CheckerStateWriter().writeLong(next).writeFindings(unreadable);
+        times.write(out);
+        deployments.write(out);
+        nodes.write(out);
+        anchors.write(out);
+        tenancies.write(out);
+        out.writeStrings(ended);
+        return out.writeStrings(models.missing()).toByteArray();
+    }
+
+    /** Resumes from another instance's snapshot. The store must be the same. */
+    void restore(byte[] snapshot) {
+        CheckerStateReader in = new CheckerStateReader(snapshot);
+        next = in.readLong();
+        unreadable.addAll(in.readFindings(""));
+        times.read(in);
+        deployments.read(in);
+        nodes.read(in);
+        anchors.read(in);
+        tenancies.read(in);
+        ended.addAll(in.readStrings());
+        models.restoreMissing(in.readStrings());
+    }
+
+    /** Returns the latest entry's time, capped by the clock so that a future timestamp makes nothing overdue. */
+    private Instant now() {
+        Instant now = clock.instant();
+        return times.latest().isBefore(now) ? times.latest() : now;
+    }
+
+    /** Finds omissions. An uncheckable case has none, because its position is unknown. */
+    private List<CheckerFinding> omissions(CaseTracker tracker) {
+        CaseReplayer replay = tracker.replay();
+        if (replay.isUncheckable()) {
+            return List.of();
+        }
+        try {
+            return new OmissionChecker(replay.state(), replay.timers()).check(tracker.name(), tracker.lastLeaf(), now());
+        } catch (RuntimeException | StackOverflowError e) {
+            String process = tracker.model().map(ModelRef::key).orElse("");
+            return List.of(new CheckerFinding(
+                    CheckerFinding.Kind.NOT_JUDGED,
+                    tracker.name(),
+                    tracker.lastLeaf(),
+                    -1,
+                    process,
+                    "judge-failed",
+                    CheckerErrorDetails.details(e)));
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.chancery.engine.conformance;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A bounded map that evicts the least recently used entry. */
+final class LruCache<K, V> extends LinkedHashMap<K, V> {
+    private static final long serialVersionUID = 1;
+
+    private final int capacity;
+
+    LruCache(int capacity) {
+        super(16, 0.75f, true);
+        this.capacity = capacity;
+    }
+
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+        return size() > capacity;
+    }
+}

@@ -1,0 +1,43 @@
+package org.chancery.engine.conformance;
+
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A parsed ledger entry: its steps, or the cases whose steps it does not disclose.
+ *
+ * @param hiddenReason the reason its steps are unavailable; empty if they are available
+ * @param cases its cases, in order of appearance
+ * @param time the record's time, if it is a record
+ */
+record ParsedEntry(long leaf, Optional<String> hiddenReason, Set<String> cases, List<RecordStep> steps, Optional<Instant> time) {
+
+    static ParsedEntry parse(long leaf, byte[] publicPart) {
+        try {
+            PublicRecord record = PublicRecord.parse(leaf, publicPart);
+            if (!record.complete()) {
+                Set<String> singleCase = record.caseName().isEmpty() ? Set.of() : Set.of(record.caseName());
+                return new ParsedEntry(leaf, Optional.of("hidden"), singleCase, List.of(), Optional.of(record.time()));
+            }
+            Set<String> cases = new LinkedHashSet<>();
+            record.steps().stream()
+                    .filter(ParsedEntry::isCaseStep)
+                    .map(RecordStep::caseName)
+                    .forEach(cases::add);
+            return new ParsedEntry(leaf, Optional.empty(), cases, record.steps(), Optional.of(record.time()));
+        } catch (PublicRecord.UnreadableException e) {
+            return new ParsedEntry(leaf, Optional.of("unreadable"), e.cases(), List.of(), Optional.empty());
+        }
+    }
+
+    static boolean isDeployment(RecordStep step) {
+        return step.type().equals("deployed");
+    }
+
+    static boolean isCaseStep(RecordStep step) {
+        return !isDeployment(step) && !step.caseName().isEmpty();
+    }
+}

@@ -1,0 +1,48 @@
+package org.chancery.engine.delegation;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.util.Map;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.task.TaskAuthorizationSession;
+
+/** Reads the organisation from any shard, and serialises changes to it on the main shard. */
+record OrganisationTransactions(TransactionRunner transactions, ShardContext shard, Clock clock) {
+
+    <T> T read(Function<Connection, T> query) {
+        return transactions.run(connection -> TaskAuthorizationSession.queryOrganisation(connection, query));
+    }
+
+    /** @param command returns the transition to record */
+    void record(Actor actor, Function<Connection, BusinessTransition> command) {
+        ActorContext.runAs(
+                actor,
+                () -> runExclusively(connection -> {
+                    CaseEventRecorder.annotate(connection, command.apply(connection));
+                    return actor;
+                }));
+    }
+
+    /** Locks a row that every ledger has from genesis, because the rules span rows that may not exist yet. */
+    <T> T runExclusively(Function<Connection, T> command) {
+        if (!shard.isMain()) {
+            throw new NotPermitted("shards.organisation-in-main", Map.of());
+        }
+        return transactions.run(connection -> {
+            Jdbc.query(connection, "select VALUE_ from CH_COUNTER where NAME_ = ? for update", row -> row.getLong(1), "");
+            return command.apply(connection);
+        });
+    }
+
+    BusinessTransition newTransition(String type) {
+        return new BusinessTransition(type, clock.instant());
+    }
+}

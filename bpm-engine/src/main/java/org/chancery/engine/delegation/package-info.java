@@ -1,0 +1,2 @@
+/** The organisation chart, substitutions and task reassignment. */
+package org.chancery.engine.delegation;

@@ -1,0 +1,54 @@
+package org.chancery.engine.dmnanalysis;
+
+import java.util.Locale;
+import java.util.Optional;
+import org.w3c.dom.Element;
+
+/**
+ * An input or output column of a decision table.
+ *
+ * @param label the column header
+ * @param expression the input expression or output name
+ * @param type the declared type; empty if none
+ * @param allowed the text of the allowed values; empty if none
+ */
+record DmnColumn(String label, String expression, String type, String allowed) {
+
+    static DmnColumn input(Element input) {
+        Optional<Element> computed = DmnDom.child(input, "inputExpression");
+        return of(
+                input,
+                computed.map(DmnDom::text).orElse(""),
+                computed.map(element -> element.getAttribute("typeRef")).orElse(""),
+                "inputValues");
+    }
+
+    static DmnColumn output(Element output) {
+        return of(output, output.getAttribute("name"), output.getAttribute("typeRef"), "outputValues");
+    }
+
+    private static DmnColumn of(Element column, String expression, String type, String values) {
+        String label = column.getAttribute("label");
+        return new DmnColumn(
+                label.isBlank() ? expression : label,
+                expression,
+                type.toLowerCase(Locale.ROOT),
+                DmnDom.child(column, values).map(DmnDom::text).orElse(""));
+    }
+
+    /** The engine converts the type "date" to a date and time, and does not convert unknown types. */
+    Optional<FeelConstant.Kind> kind() {
+        return Optional.ofNullable(
+                switch (type) {
+                    case "number", "integer", "long", "double" -> FeelConstant.Kind.NUMBER;
+                    case "string" -> FeelConstant.Kind.STRING;
+                    case "boolean" -> FeelConstant.Kind.BOOLEAN;
+                    case "date" -> FeelConstant.Kind.MOMENT;
+                    default -> null;
+                });
+    }
+
+    boolean isIntegral() {
+        return type.equals("integer") || type.equals("long");
+    }
+}

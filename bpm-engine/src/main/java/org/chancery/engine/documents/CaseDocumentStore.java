@@ -1,0 +1,158 @@
+package org.chancery.engine.documents;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.DocumentService.Content;
+import org.chancery.engine.DocumentService.Document;
+import org.chancery.engine.DocumentService.State;
+import org.chancery.engine.DocumentService.Type;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseEventRecorder;
+
+/**
+ * Stores the documents of cases. The applicant may open all of them. Staff may open their own organisation's documents,
+ * and the applicant's if the {@link DocumentAccessPolicy} allows it. Other viewers may open none.
+ */
+record CaseDocumentStore(DocumentContext context, DocumentAccessPolicy accessPolicy, DocumentContentStore contents, UploadValidator validator, UploadQuotaChecker quota) {
+
+    private static final int SALT_BYTES = 16;
+
+    List<Document> list(Connection connection, CaseViewer viewer, DataSubjectResolver parties) {
+        List<DocumentRow> rows = DocumentRow.findByCase(connection, viewer.caseNumber());
+        boolean canInspect = !rows.isEmpty() && accessPolicy.allows(viewer);
+        return rows.stream().map(row -> toDocument(viewer, canInspect, parties, row)).toList();
+    }
+
+    static boolean canAttach(CaseViewer viewer) {
+        return viewer.file().endedAt().isEmpty() && (viewer.staff() || viewer.isApplicant());
+    }
+
+    private Document toDocument(CaseViewer viewer, boolean canInspect, DataSubjectResolver parties, DocumentRow row) {
+        if (row.withdrawn()) {
+            return row.toRedactedDocument(State.WITHDRAWN);
+        }
+        if (!viewer.isApplicant() && !(row.isFromApplicant(viewer.file()) ? canInspect : row.isFromOrganisationOf(viewer))) {
+            return row.toRedactedDocument(State.HIDDEN);
+        }
+        return context.decrypt(encryptionContext(viewer.caseNumber(), row.id()), row.encryptedLabel())
+                .map(plain -> row.toDocument(
+                        new String(plain, SALT_BYTES, plain.length - SALT_BYTES, StandardCharsets.UTF_8),
+                        HexFormat.of().formatHex(plain, 0, SALT_BYTES),
+                        parties.partiesOf(row.encryptedLabel())))
+                .orElseGet(() -> row.toRedactedDocument(context.unreadableState(row.encryptedLabel())));
+    }
+
+    String attach(Actor actor, String number, String name, byte[] content, Set<String> about) {
+        return quota.runSerially(actor.personId(), () -> store(actor, number, name, content, about));
+    }
+
+    /** Writes the command's own record last, so its presence proves that all parts are stored. */
+    private String store(Actor actor, String number, String name, byte[] content, Set<String> about) {
+        UUID commandId = DocumentContext.commandId();
+        String id = RecordId.format(commandId);
+        Set<String> persons = context.transactions().run(connection -> {
+            CaseViewer author = requireCanAttach(connection, context.requireViewer(connection, actor, number), content.length);
+            return context.parties(connection, author).subjectsForDocument(about, name);
+        });
+        Type type = validator.requireAllowedType(content);
+        boolean scanned = validator.scan(number, content);
+        JointKey key = context.requireJointKey(persons);
+        String address = key.contentAddress(number, content);
+        contents.store(actor, number, address, key, content);
+
+        byte[] salt = JointKey.randomBytes(SALT_BYTES);
+        byte[] text = UploadTypeDetector.sanitizeName(name, type).getBytes(StandardCharsets.UTF_8);
+        byte[] label =
+                ByteBuffer.allocate(SALT_BYTES + text.length).put(salt).put(text).array();
+        DocumentRow row = new DocumentRow(
+                id,
+                address,
+                type,
+                content.length,
+                key.encrypt(encryptionContext(number, id), label),
+                JointKey.commitment(salt, content),
+                scanned,
+                actor.personId(),
+                actor.organisation(),
+                context.clock().instant(),
+                false);
+        context.runAs(actor, commandId, connection -> {
+            CaseViewer author = requireCanAttach(connection, context.lockCase(connection, actor, number), content.length);
+            rejectDuplicate(connection, number, row);
+            row.insert(connection, number);
+            recordTransition(connection, author.file(), "attached", row);
+        });
+        return id;
+    }
+
+    private CaseViewer requireCanAttach(Connection connection, CaseViewer viewer, int size) {
+        if (!canAttach(viewer.requireOpen())) {
+            throw new NotPermitted("paper.staff-only", Map.of());
+        }
+        quota.check(connection, viewer, size);
+        return viewer;
+    }
+
+    private static void rejectDuplicate(Connection connection, String number, DocumentRow row) {
+        if (DocumentRow.findByCase(connection, number).stream()
+                .filter(other -> !other.withdrawn() && other.by().equals(row.by()))
+                .anyMatch(other -> other.address().equals(row.address()))) {
+            throw new AlreadyDone("paper.attached-already", Map.of());
+        }
+    }
+
+    Content content(Actor actor, String number, String id) {
+        record Found(String address, Document document) {}
+        Found found = context.transactions().run(connection -> {
+            CaseViewer viewer = context.requireViewer(connection, actor, number);
+            DocumentRow row = DocumentRow.require(connection, number, id);
+            DataSubjectResolver parties = context.parties(connection, viewer);
+            return new Found(row.address(), toDocument(viewer, accessPolicy.allows(viewer), parties, row));
+        });
+        Document document = found.document();
+        byte[] bytes = Optional.of(found.address())
+                .filter(address -> document.state() == State.SHOWN)
+                .flatMap(address -> contents.read(number, address))
+                .orElseThrow(() -> new NotPermitted("paper.not-shown", Map.of()));
+        if (!JointKey.commitment(HexFormat.of().parseHex(document.salt()), bytes)
+                .equals(document.commitment())) {
+            throw new EngineException.Failed("the document " + id + " does not match the commitment in its record", null);
+        }
+        return new Content(document.name(), document.type(), bytes);
+    }
+
+    void withdraw(Actor actor, String number, String id) {
+        context.runAs(actor, DocumentContext.commandId(), connection -> {
+            CaseViewer viewer = context.lockCase(connection, actor, number).requireOpen();
+            DocumentRow row = DocumentRow.require(connection, number, id);
+            if (!viewer.is(row.by())) {
+                throw new NotPermitted("paper.own-only", Map.of());
+            }
+            if (!row.withdrawn()) {
+                row.withdraw(connection, number, context.clock().instant());
+                recordTransition(connection, viewer.file(), "attachment-withdrawn", row);
+            }
+        });
+    }
+
+    private static void recordTransition(Connection connection, CaseEntity file, String type, DocumentRow row) {
+        CaseEventRecorder transitions = new CaseEventRecorder(connection, file.rootId());
+        transitions.add(transitions.newTransition(type).with("document", row.commitment()));
+    }
+
+    private static String encryptionContext(String number, String id) {
+        return "document " + number + " " + id;
+    }
+}

@@ -1,0 +1,104 @@
+package org.chancery.engine.documents;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.sql.Connection;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.Ledger;
+
+/**
+ * Stores document content by case and content address, in the ledger only. Each part is encrypted and placed in the
+ * private part of a {@code content-kept} record without a case. {@code CH_CONTENT} maps parts to records.
+ */
+record DocumentContentStore(DocumentContext context, Ledger ledger, Function<Leaf, Optional<PrivatePart>> privatePartReader) {
+
+    /** Bytes per record, so that other commands can interleave and no entry occupies a voter for long. */
+    private static final int PART_BYTES = 1024 * 1024;
+
+    private static final String PATH = "content";
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** Stores the parts that the case does not have yet, which deduplicates files and resumes failed uploads. */
+    void store(Actor actor, String number, String address, JointKey key, byte[] content) {
+        for (int part = 0; part * PART_BYTES < content.length; part++) {
+            byte[] plain = Arrays.copyOfRange(content, part * PART_BYTES, Math.min(content.length, (part + 1) * PART_BYTES));
+            store(actor, number, address, part, key.encrypt(encryptionContext(number, address, part), plain));
+        }
+    }
+
+    private void store(Actor actor, String number, String address, int part, byte[] ciphertext) {
+        UUID record = UUID.randomUUID();
+        context.runAs(actor, record, connection -> {
+            context.lockCase(connection, actor, number).requireOpen();
+            if (findRecordIds(connection, number, address).size() > part) {
+                return;
+            }
+            Jdbc.update(
+                    connection,
+                    "insert into CH_CONTENT (CASE_NUMBER_, ADDRESS_, PART_, RECORD_) values (?, ?, ?, ?)",
+                    number,
+                    address,
+                    part,
+                    RecordId.format(record));
+            CaseEventRecorder.annotate(
+                    connection,
+                    new BusinessTransition("content-kept", context.clock().instant())
+                            .withPrivateValue(PATH, Base64.getEncoder().encodeToString(ciphertext)));
+        });
+    }
+
+    /** @return empty if one of the subject keys is gone */
+    Optional<byte[]> read(String number, String address) {
+        List<UUID> records = context.transactions().run(connection -> findRecordIds(connection, number, address));
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        for (int part = 0; part < records.size(); part++) {
+            Optional<byte[]> plain = context.decrypt(encryptionContext(number, address, part), readCiphertext(records.get(part)));
+            if (plain.isEmpty()) {
+                return Optional.empty();
+            }
+            content.writeBytes(plain.get());
+        }
+        return Optional.of(content.toByteArray());
+    }
+
+    private byte[] readCiphertext(UUID record) {
+        String failure = "the record " + RecordId.format(record) + " does not contain the expected document part";
+        PrivatePart part = ledger.find(record)
+                .map(committed -> ledger.leaf(committed.index()))
+                .flatMap(privatePartReader)
+                .orElseThrow(() -> new EngineException.Failed(failure, null));
+        try {
+            return Base64.getDecoder()
+                    .decode(JSON.readTree(part.withheld()).path("0").path(PATH).asText());
+        } catch (IOException e) {
+            throw new EngineException.Failed(failure, e);
+        }
+    }
+
+    private static List<UUID> findRecordIds(Connection connection, String number, String address) {
+        return Jdbc.query(
+                connection,
+                "select RECORD_ from CH_CONTENT where CASE_NUMBER_ = ? and ADDRESS_ = ? order by PART_",
+                row -> RecordId.parse(row.getString(1)),
+                number,
+                address);
+    }
+
+    private static String encryptionContext(String number, String address, int part) {
+        return "content " + number + " " + address + " " + part;
+    }
+}

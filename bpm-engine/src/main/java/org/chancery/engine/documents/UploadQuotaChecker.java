@@ -1,0 +1,76 @@
+package org.chancery.engine.documents;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.chancery.engine.DocumentPolicy;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.persistence.Jdbc;
+
+/**
+ * Enforces upload quotas. The applicant and each organisation have separate document limits per case, so none can crowd
+ * out another. Applicants also have a yearly byte limit. Thread-safe.
+ */
+final class UploadQuotaChecker {
+
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    private final DocumentPolicy rules;
+    private final Clock clock;
+    private final Map<String, CompletableFuture<Void>> uploads = new ConcurrentHashMap<>();
+
+    UploadQuotaChecker(DocumentPolicy rules, Clock clock) {
+        this.rules = rules;
+        this.clock = clock;
+    }
+
+    /** Serialises a person's uploads. Concurrent ones would all pass the check before any is counted. */
+    <T> T runSerially(String person, Supplier<T> attach) {
+        CompletableFuture<Void> own = new CompletableFuture<>();
+        CompletableFuture<Void> previous = uploads.put(person, own);
+        try {
+            if (previous != null) {
+                previous.join();
+            }
+            return attach.get();
+        } finally {
+            uploads.remove(person, own);
+            own.complete(null);
+        }
+    }
+
+    /** @throws NotPermitted if the upload would exceed a quota */
+    void check(Connection connection, CaseViewer author, int size) {
+        long used = DocumentRow.findByCase(connection, author.caseNumber()).stream()
+                .filter(row -> row.isFromApplicant(author.file()) ? author.isApplicant() : row.isFromOrganisationOf(author))
+                .count();
+        if (used >= rules.maxPerCase()) {
+            throw author.isApplicant()
+                    ? new NotPermitted("paper.too-many", Map.of("most", rules.maxPerCase()))
+                    : new NotPermitted("paper.too-many-of-office", Map.of("most", rules.maxPerCase()));
+        }
+        if (author.isApplicant()) {
+            long remaining = rules.quota().bytesPerYear()
+                    - bytesUploadedInYear(connection, author.file().applicant());
+            if (size > remaining) {
+                throw new NotPermitted("paper.no-room", Map.of("left", Math.max(0, remaining) / 1024));
+            }
+        }
+    }
+
+    private long bytesUploadedInYear(Connection connection, String applicant) {
+        return Jdbc.query(
+                        connection,
+                        "select coalesce(sum(d.SIZE_), 0) from CH_CASE c"
+                                + " join CH_DOCUMENT d on d.CASE_NUMBER_ = c.NUMBER_"
+                                + " where c.APPLICANT_ = ? and d.BY_ = c.APPLICANT_ and d.AT_ > ?",
+                        row -> row.getLong(1),
+                        applicant,
+                        clock.instant().minus(YEAR))
+                .getFirst();
+    }
+}

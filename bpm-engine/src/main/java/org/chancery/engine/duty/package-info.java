@@ -1,2 +1,0 @@
-/** The organisation chart, substitutions and task reassignment. */
-package org.chancery.engine.duty;

@@ -1,0 +1,259 @@
+package org.chancery.engine.erasure;
+
+import java.sql.Connection;
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException.AlreadyDone;
+import org.chancery.engine.EngineException.NotFound;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.ErasureRepository;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.documents.DocumentErasurePreview;
+import org.chancery.ledger.SubjectKeyStore;
+import org.chancery.ledger.Receipt;
+
+/**
+ * Implements the erasure service. Each call authorises the actor and stores the decision with its record atomically.
+ */
+public final class DefaultErasureService implements ErasureService {
+
+    private final TransactionRunner transactions;
+    private final DefaultModelService models;
+    private final SubjectKeyStore keys;
+    private final Clock clock;
+    private final ErasureHoldPolicy holds;
+    private final CaseErasureExecutor executor;
+    private final ErasureCertificateFinder certificates;
+
+    public DefaultErasureService(
+            TransactionRunner transactions,
+            DefaultModelService models,
+            SubjectKeyStore keys,
+            Clock clock,
+            CaseErasureExecutor executor,
+            ErasureCertificateFinder certificates) {
+        this.transactions = transactions;
+        this.models = models;
+        this.keys = keys;
+        this.clock = clock;
+        this.holds = new ErasureHoldPolicy(models.files(), clock);
+        this.executor = executor;
+        this.certificates = certificates;
+    }
+
+    @Override
+    public List<DataSubject> dataSubjects(Actor actor, String caseNumber) {
+        ErasureApprovalPolicy.requireOfficer(actor);
+        return transactions.run(connection -> {
+            CaseEntity caseEntity = requireCase(connection, caseNumber);
+            Map<String, String> chinese = models.texts(caseEntity.definitionId(), "zh-CN");
+            Map<String, String> english = models.texts(caseEntity.definitionId(), "en");
+            return subjects(connection, caseEntity).list(field -> {
+                Map<String, String> labels = new HashMap<>();
+                labels.put("zh-CN", chinese.getOrDefault("field." + field, field));
+                labels.put("en", english.getOrDefault("field." + field, field));
+                return labels;
+            });
+        });
+    }
+
+    @Override
+    public List<Hold> holds(Actor actor, String caseNumber, String personId) {
+        return transactions.run(connection -> {
+            CaseEntity caseEntity = requireCase(connection, caseNumber);
+            requireCanRequest(actor, caseEntity, personId);
+            return holds.findHolds(ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId));
+        });
+    }
+
+    @Override
+    public List<AffectedDocument> affectedDocuments(Actor actor, String caseNumber, String personId) {
+        ErasureApprovalPolicy.requireOfficer(actor);
+        return transactions.run(connection -> {
+            CaseEntity caseEntity = requireCase(connection, caseNumber);
+            Set<String> erased = subjects(connection, caseEntity).keysToErase(personId);
+            DocumentErasurePreview documents = new DocumentErasurePreview(connection, keys);
+            return ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, personId).stream()
+                    .flatMap(affectedCase -> documents.list(affectedCase.number(), erased).stream())
+                    .toList();
+        });
+    }
+
+    @Override
+    public String request(Actor actor, String caseNumber, String personId, LegalBasis legalBasis, boolean overrideHolds) {
+        return runAs(
+                actor,
+                () -> transactions.run(connection -> {
+                    CaseEntity caseEntity = requireCase(connection, caseNumber);
+                    requireCanRequest(actor, caseEntity, personId);
+                    ErasureRepository erasures = new ErasureRepository(connection);
+                    erasures.lockCase(caseNumber);
+                    CaseDataSubjects subjects = subjects(connection, caseEntity);
+                    subjects.require(personId);
+                    if (subjects.isErased(personId)) {
+                        throw new AlreadyDone("erasure.done-already", Map.of());
+                    }
+                    if (!erasures.findNotDeclined(caseNumber, personId).isEmpty()) {
+                        throw new AlreadyDone("erasure.asked-already", Map.of());
+                    }
+                    Set<HoldKind> overridden = overriddenHolds(actor, connection, caseEntity, personId, legalBasis, overrideHolds);
+                    Erasure requested = new Erasure(
+                            RecordId.format(CommandIdContext.next().orElseGet(UUID::randomUUID)),
+                            caseNumber,
+                            personId,
+                            Set.of(),
+                            legalBasis,
+                            overridden,
+                            State.REQUESTED,
+                            actor.personId(),
+                            clock.instant().truncatedTo(ChronoUnit.MILLIS),
+                            "",
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of(),
+                            List.of());
+                    erasures.insert(requested);
+                    new ErasureEventRecorder(connection, caseEntity).recordRequest(requested, subjects.keysToErase(personId));
+                    return requested.id();
+                }));
+    }
+
+    /**
+     * Returns the kinds of hold that a request overrides. A request for one's own erasure overrides none, even for an
+     * officer.
+     */
+    private Set<HoldKind> overriddenHolds(
+            Actor actor, Connection connection, CaseEntity caseEntity, String person, LegalBasis legalBasis, boolean overrideHolds) {
+        List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, person);
+        holds.requireValidBasis(legalBasis, affected);
+        List<Hold> current = holds.findHolds(affected);
+        if (!actor.hasRole(Role.DATA_OFFICER) || person.equals(actor.personId())) {
+            return Set.of();
+        }
+        if (!overrideHolds) {
+            ErasureHoldPolicy.requireOverridden(current, hold -> false);
+        }
+        return current.stream().map(Hold::kind).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void decline(Actor actor, String erasureId) {
+        runAs(
+                actor,
+                () -> transactions.run(connection -> {
+                    Erasure erasure = lockUndecided(connection, erasureId);
+                    CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
+                    if (!erasure.requestedBy().equals(actor.personId())) {
+                        ErasureApprovalPolicy.requireOfficer(actor);
+                        requireNotApplicant(actor, caseEntity);
+                    }
+                    new ErasureRepository(connection)
+                            .markDecided(erasureId, State.DECLINED, actor.personId(), clock.instant(), Set.of());
+                    new ErasureEventRecorder(connection, caseEntity).recordDecline(erasure, actor.personId());
+                    return erasureId;
+                }));
+    }
+
+    @Override
+    public Erasure confirm(Actor actor, String erasureId) {
+        ErasureApprovalPolicy.requireOfficer(actor);
+        runAs(
+                actor,
+                () -> transactions.run(connection -> {
+                    Erasure erasure = lockUndecided(connection, erasureId);
+                    CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
+                    ErasureApprovalPolicy.requireSecondPerson(actor, erasure);
+                    requireNotApplicant(actor, caseEntity);
+                    CaseDataSubjects subjects = subjects(connection, caseEntity);
+                    subjects.require(erasure.person());
+                    List<CaseEntity> affected = ErasureHoldPolicy.affectedCases(new CaseRepository(connection), caseEntity, erasure.person());
+                    holds.requireValidBasis(erasure.legalBasis(), affected);
+                    ErasureHoldPolicy.requireOverridden(holds.findHolds(affected), ErasureHoldPolicy.overriddenBy(erasure, affected));
+                    Set<String> resolved = subjects.keysToErase(erasure.person());
+                    new ErasureRepository(connection)
+                            .markDecided(erasureId, State.CONFIRMED, actor.personId(), clock.instant(), resolved);
+                    new ErasureEventRecorder(connection, caseEntity).recordConfirmation(erasure, actor.personId(), resolved);
+                    return erasureId;
+                }));
+        executor.tryExecute(erasureId);
+        return transactions.run(connection ->
+                new ErasureRepository(connection).findById(erasureId).orElseThrow(() -> new NotFound("erasure", erasureId)));
+    }
+
+    private static void requireNotApplicant(Actor actor, CaseEntity caseEntity) {
+        if (caseEntity.applicant().equals(actor.personId())) {
+            throw new NotPermitted("erasure.own-case", Map.of());
+        }
+    }
+
+    @Override
+    public List<Erasure> list(Actor actor) {
+        return transactions.run(connection -> {
+            ErasureRepository erasures = new ErasureRepository(connection);
+            return actor.hasRole(Role.DATA_OFFICER) ? erasures.findAll() : erasures.findConcerning(actor.personId());
+        });
+    }
+
+    @Override
+    public Receipt certificate(Actor actor, String erasureId) {
+        long leaf = transactions.run(connection -> {
+            Erasure erasure =
+                    new ErasureRepository(connection).findById(erasureId).orElseThrow(() -> new NotFound("erasure", erasureId));
+            CaseEntity caseEntity = requireCase(connection, erasure.caseNumber());
+            if (!List.of(erasure.requestedBy(), caseEntity.applicant()).contains(actor.personId())) {
+                ErasureApprovalPolicy.requireOfficer(actor);
+            }
+            return certificates.findLeaf(connection, erasure);
+        });
+        return certificates.receipt(leaf);
+    }
+
+    private static <T> T runAs(Actor actor, Supplier<T> command) {
+        return ActorContext.runAs(actor, command);
+    }
+
+    /** @throws AlreadyDone if it was already decided */
+    private static Erasure lockUndecided(Connection connection, String id) {
+        ErasureRepository erasures = new ErasureRepository(connection);
+        Erasure found = erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id));
+        erasures.lockCase(found.caseNumber());
+        erasures.lockErasure(id); // waits for a concurrent application by the person, so that its case is seen
+        return ErasureApprovalPolicy.requireUndecided(erasures.findById(id).orElseThrow(() -> new NotFound("erasure", id)));
+    }
+
+    private static void requireCanRequest(Actor actor, CaseEntity caseEntity, String person) {
+        boolean own = caseEntity.applicant().equals(actor.personId());
+        if (own && person.equals(actor.personId())) {
+            return;
+        }
+        if (own) {
+            throw new NotPermitted("erasure.own-case", Map.of());
+        }
+        ErasureApprovalPolicy.requireOfficer(actor);
+    }
+
+    private CaseDataSubjects subjects(Connection connection, CaseEntity caseEntity) {
+        return new CaseDataSubjects(connection, caseEntity, keys);
+    }
+
+    private static CaseEntity requireCase(Connection connection, String caseNumber) {
+        return new CaseRepository(connection).findByNumber(caseNumber).orElseThrow(() -> new NotFound("case", caseNumber));
+    }
+}

@@ -1,0 +1,304 @@
+package org.chancery.engine.form;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.EngineException.InvalidInput.Problem;
+import org.chancery.engine.FieldValidator;
+
+/**
+ * Validates input against a form and returns typed values. All problems are reported at once, in form order.
+ *
+ * <p>An empty value is treated as absent, except for a list of persons: an empty list removes all entries, while an
+ * absent one leaves them unchanged. Values are returned as strings, {@code Long}, {@code Double} or {@code Boolean},
+ * and lists as JSON strings.
+ */
+public final class FormInputValidator {
+
+    /** Maximum text length in UTF-16 code units, which is the column size of a process variable. */
+    public static final int MAX_TEXT_LENGTH = 4_000;
+
+    /** Maximum JSON length of a personal list. A public list is a variable, limited to {@link #MAX_TEXT_LENGTH}. */
+    public static final int MAX_LIST_LENGTH = 16_000;
+
+    /** Maximum number of entries in a list of persons, since each needs a key. */
+    public static final int MAX_PERSONS = 100;
+
+    /** The value of a cleared personal field, whose stored value is to be removed. */
+    public static final String CLEARED = "";
+
+    /** Maximum number of unknown fields reported by name. The rest are counted. */
+    private static final int MAX_UNKNOWN = 20;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Map<String, FieldValidator> validators;
+
+    public FormInputValidator(Map<String, FieldValidator> validators) {
+        this.validators = Map.copyOf(validators);
+    }
+
+    /**
+     * @return typed values by field key, in form order; empty fields are included only if personal, see
+     *     {@link #CLEARED}
+     * @throws InvalidInput with every problem
+     */
+    public Map<String, Object> validate(FormSchema form, Map<String, ?> entered) {
+        List<Problem> problems = new ArrayList<>();
+        Map<String, Object> values = validateFields(form.fields(), entered, "", problems);
+        if (!problems.isEmpty()) {
+            throw new InvalidInput(problems);
+        }
+        return values;
+    }
+
+    /** Converts a stored value to the type that form-js expects. Lists and encrypted values are stored as text. */
+    public static Object toFormValue(FormField field, Object storedValue) {
+        if (field.kind() == FormField.Kind.BOOLEAN && storedValue instanceof String text) {
+            return Boolean.valueOf(text);
+        }
+        boolean list = field.kind() == FormField.Kind.LIST || field.kind() == FormField.Kind.CHOICES;
+        if (!list || !(storedValue instanceof String text)) {
+            return storedValue;
+        }
+        try {
+            return JSON.readValue(text, List.class);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("the list '" + field.key() + "' is not stored as valid JSON", e);
+        }
+    }
+
+    private Map<String, Object> validateFields(
+            List<FormField> fields, Map<String, ?> entered, String prefix, List<Problem> problems) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        Map<String, Object> remaining = new LinkedHashMap<>(entered);
+        for (FormField field : fields) {
+            boolean given = remaining.containsKey(field.key());
+            Object raw = remaining.remove(field.key());
+            if (field.readOnly()) {
+                continue; // the UI sends read-only values back; this is neither an error nor a change
+            }
+            String name = prefix + field.key();
+            boolean required = isRequired(field, entered);
+            if (!isEmpty(raw) && !(required && isUnticked(field, raw))) {
+                convert(field, name, raw, problems).ifPresent(value -> values.put(field.key(), value));
+            } else if (required) {
+                problems.add(problem(name, "field.required"));
+            } else if (given && prefix.isEmpty() && field.personal()) {
+                clearedValue(field, raw).ifPresent(value -> values.put(field.key(), value));
+            }
+        }
+        reportUnknown(remaining.keySet(), prefix, problems);
+        return values;
+    }
+
+    private static void reportUnknown(Set<String> keys, String prefix, List<Problem> problems) {
+        keys.stream()
+                .limit(MAX_UNKNOWN)
+                .forEach(key -> problems.add(problem(prefix + abbreviate(key), "field.unknown")));
+        keys.stream()
+                .skip(MAX_UNKNOWN)
+                .findFirst()
+                .ifPresent(key -> problems.add(new Problem(
+                        prefix + abbreviate(key), "field.unknown-more", Map.of("more", keys.size() - MAX_UNKNOWN))));
+    }
+
+    /** Returns the value that clears a field submitted as empty. An absent field stays unchanged. */
+    private static Optional<Object> clearedValue(FormField field, Object raw) {
+        if (!field.isPersonList()) {
+            return Optional.of(CLEARED);
+        }
+        return raw instanceof List<?> ? Optional.of("[]") : Optional.empty();
+    }
+
+    private static boolean isUnticked(FormField field, Object raw) {
+        return field.kind() == FormField.Kind.BOOLEAN && Boolean.FALSE.equals(raw);
+    }
+
+    private static boolean isRequired(FormField field, Map<String, ?> entered) {
+        FormField.Constraints constraints = field.limits();
+        return constraints.required()
+                || constraints.requiredIf()
+                        .filter(chosen -> chosen.option().equals(String.valueOf(entered.get(chosen.key()))))
+                        .isPresent();
+    }
+
+    private Optional<Object> convert(FormField field, String name, Object raw, List<Problem> problems) {
+        return switch (field.kind()) {
+            case TEXT -> convertText(field, name, raw, problems);
+            case NUMBER -> convertNumber(field, name, raw, problems);
+            case BOOLEAN ->
+                raw instanceof Boolean ? Optional.of(raw) : reject(problems, problem(name, "field.boolean"));
+            case CHOICE -> convertChoice(field, name, raw, problems);
+            case DATE -> convertDate(name, raw, problems);
+            case TIME -> convertText(field, name, raw, problems);
+            case CHOICES -> convertChoices(field, name, raw, problems);
+            case LIST -> convertList(field, name, raw, problems);
+        };
+    }
+
+    private Optional<Object> convertText(FormField field, String name, Object raw, List<Problem> problems) {
+        if (!(raw instanceof String text)) {
+            return reject(problems, problem(name, "field.text"));
+        }
+        FormField.Constraints constraints = field.limits();
+        int max = Math.min(constraints.maxLength().orElse(MAX_TEXT_LENGTH), MAX_TEXT_LENGTH);
+        if (text.length() > max) {
+            return reject(problems, new Problem(name, "field.too-long", Map.of("max", max, "length", text.length())));
+        }
+        if (!isStorable(text)) {
+            return reject(problems, problem(name, "field.characters"));
+        }
+        int min = constraints.minLength().orElse(0);
+        if (text.length() < min) {
+            return reject(problems, new Problem(name, "field.too-short", Map.of("min", min)));
+        }
+        if (constraints.pattern().isPresent()
+                && !BoundedRegexInput.find(text, constraints.pattern().get())) {
+            return reject(problems, problem(name, "field.pattern"));
+        }
+        return field.check().isPresent() ? applyValidator(field.check().get(), name, text, problems) : Optional.of(text);
+    }
+
+    private Optional<Object> applyValidator(String validatorName, String name, String text, List<Problem> problems) {
+        FieldValidator validator = validators.get(validatorName);
+        if (validator == null) { // the model was deployed on a node that had this validator; never accept unvalidated input
+            return reject(problems, new Problem(name, "field.check-missing", Map.of("check", validatorName)));
+        }
+        String storedValue = validator.normalize(text);
+        Optional<String> error = validator.validate(storedValue);
+        return error.isPresent() ? reject(problems, problem(name, error.get())) : Optional.of(storedValue);
+    }
+
+    private static Optional<Object> convertNumber(FormField field, String name, Object raw, List<Problem> problems) {
+        BigDecimal number;
+        try {
+            String text = String.valueOf(raw).strip();
+            if (text.length() > 30 || !(raw instanceof Number || raw instanceof String)) {
+                return reject(problems, problem(name, "field.number"));
+            }
+            number = new BigDecimal(text);
+        } catch (NumberFormatException e) {
+            return reject(problems, problem(name, "field.number"));
+        }
+        FormField.Constraints constraints = field.limits();
+        if (constraints.min().isPresent() && number.compareTo(constraints.min().get()) < 0) {
+            return reject(
+                    problems,
+                    new Problem(name, "field.min", Map.of("min", constraints.min().get())));
+        }
+        if (constraints.max().isPresent() && number.compareTo(constraints.max().get()) > 0) {
+            return reject(
+                    problems,
+                    new Problem(name, "field.max", Map.of("max", constraints.max().get())));
+        }
+        OptionalInt decimals = constraints.decimals();
+        if (decimals.isPresent() && number.stripTrailingZeros().scale() > decimals.getAsInt()) {
+            return reject(problems, new Problem(name, "field.decimals", Map.of("max", decimals.getAsInt())));
+        }
+        try {
+            return Optional.of(number.longValueExact());
+        } catch (ArithmeticException e) {
+            double value = number.doubleValue();
+            return Double.isFinite(value) ? Optional.of(value) : reject(problems, problem(name, "field.number"));
+        }
+    }
+
+    private static Optional<Object> convertChoice(FormField field, String name, Object raw, List<Problem> problems) {
+        String chosen =
+                raw instanceof Number || raw instanceof Boolean ? raw.toString() : raw instanceof String s ? s : "";
+        boolean allowed = field.options().isEmpty()
+                ? chosen.length() <= MAX_TEXT_LENGTH
+                : field.options().contains(chosen);
+        return allowed && !chosen.isEmpty() && isStorable(chosen)
+                ? Optional.of(chosen)
+                : reject(problems, problem(name, "field.option"));
+    }
+
+    private static Optional<Object> convertDate(String name, Object raw, List<Problem> problems) {
+        try {
+            return Optional.of(LocalDate.parse(String.valueOf(raw)).toString());
+        } catch (DateTimeParseException e) {
+            return reject(problems, problem(name, "field.date"));
+        }
+    }
+
+    private static Optional<Object> convertChoices(FormField field, String name, Object raw, List<Problem> problems) {
+        boolean allowed = raw instanceof List<?> chosen
+                && chosen.stream()
+                        .allMatch(item -> item instanceof String text
+                                && (field.options().isEmpty() || field.options().contains(text)));
+        return allowed ? toJson(field, name, raw, problems) : reject(problems, problem(name, "field.option"));
+    }
+
+    private Optional<Object> convertList(FormField field, String name, Object raw, List<Problem> problems) {
+        if (!(raw instanceof List<?> entries)) {
+            return reject(problems, problem(name, "field.list"));
+        }
+        if (field.isPersonList() && entries.size() > MAX_PERSONS) {
+            return reject(problems, new Problem(name, "field.too-many", Map.of("max", MAX_PERSONS)));
+        }
+        int before = problems.size();
+        List<Map<String, Object>> typed = new ArrayList<>();
+        for (int i = 0; i < entries.size() && problems.size() - before < 20; i++) {
+            String prefix = name + "[" + i + "].";
+            if (entries.get(i) instanceof Map<?, ?> entry) {
+                Map<String, Object> named = new LinkedHashMap<>();
+                entry.forEach((key, value) -> named.put(String.valueOf(key), value));
+                typed.add(validateFields(field.items(), named, prefix, problems));
+            } else {
+                problems.add(problem(name + "[" + i + "]", "field.list"));
+            }
+        }
+        return problems.size() > before ? Optional.empty() : toJson(field, name, typed, problems);
+    }
+
+    private static Optional<Object> toJson(FormField field, String name, Object value, List<Problem> problems) {
+        try {
+            String text = JSON.writeValueAsString(value);
+            int max = field.personal() ? MAX_LIST_LENGTH : MAX_TEXT_LENGTH;
+            return text.length() <= max
+                    ? Optional.of(text)
+                    : reject(
+                            problems,
+                            new Problem(name, "field.list-too-long", Map.of("max", max, "length", text.length())));
+        } catch (JsonProcessingException e) {
+            return reject(problems, problem(name, "field.list"));
+        }
+    }
+
+    /** PostgreSQL cannot store the NUL character, and a lone surrogate has no UTF-8 encoding. */
+    private static boolean isStorable(String text) {
+        return text.codePoints()
+                .noneMatch(c -> c == 0 || (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE));
+    }
+
+    private static boolean isEmpty(Object raw) {
+        return raw == null
+                || (raw instanceof String text && text.isBlank())
+                || (raw instanceof List<?> list && list.isEmpty());
+    }
+
+    private static String abbreviate(String key) {
+        return key.length() <= 64 ? key : key.substring(0, 64) + "…";
+    }
+
+    private static Problem problem(String field, String code) {
+        return new Problem(field, code, Map.of());
+    }
+
+    private static Optional<Object> reject(List<Problem> problems, Problem problem) {
+        problems.add(problem);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,34 @@
+package org.chancery.engine.gate;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+
+/** Provides access to the gated transaction of the current engine command. */
+public final class GateTransactionContext {
+
+    private GateTransactionContext() {}
+
+    /** Returns the transaction of the command on this thread; empty if its database is not gated. */
+    public static Optional<GateTransaction> current() {
+        CommandContext context = Context.getCommandContext();
+        if (context == null) {
+            return Optional.empty();
+        }
+        try {
+            Connection connection = context.getDbSqlSession().getSqlSession().getConnection();
+            return connection.isWrapperFor(GateTransaction.class)
+                    ? Optional.of(connection.unwrap(GateTransaction.class))
+                    : Optional.empty();
+        } catch (SQLException e) {
+            throw new IllegalStateException("the command has no connection", e);
+        }
+    }
+
+    static BusinessTransition newTransition(String type, Instant at, ModelHashCache.Model model, String root) {
+        return new BusinessTransition(type, at).forCase(root).withModel(model);
+    }
+}

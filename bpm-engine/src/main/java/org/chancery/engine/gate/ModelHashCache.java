@@ -1,0 +1,107 @@
+package org.chancery.engine.gate;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.operaton.bpm.dmn.engine.DmnDecision;
+import org.operaton.bpm.dmn.engine.impl.DmnDecisionTableImpl;
+import org.operaton.bpm.engine.impl.form.FormDefinition;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.persistence.entity.OperatonFormDefinitionEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.operaton.bpm.engine.impl.task.TaskDefinition;
+import org.operaton.bpm.engine.repository.ResourceDefinition;
+
+/** Caches the model for each definition id. Ids are random and never reused, so entries do not go stale. */
+final class ModelHashCache {
+
+    /** @param hash SHA-256 of the deployed file, base64url */
+    record Model(String key, int version, String hash) {}
+
+    private final Map<String, Model> models = new ConcurrentHashMap<>();
+    private final Map<String, Optional<String>> forms = new ConcurrentHashMap<>();
+
+    /** Clears the cache, in case it was filled from a corrupt row. */
+    void clear() {
+        models.clear();
+        forms.clear();
+    }
+
+    Model process(CommandContext context, String definitionId) {
+        return models.computeIfAbsent(
+                definitionId,
+                id -> toModel(
+                        context,
+                        context.getProcessEngineConfiguration()
+                                .getDeploymentCache()
+                                .findDeployedProcessDefinitionById(id)));
+    }
+
+    Model decision(CommandContext context, String definitionId) {
+        return models.computeIfAbsent(
+                definitionId,
+                id -> toModel(
+                        context,
+                        context.getProcessEngineConfiguration()
+                                .getDeploymentCache()
+                                .findDeployedDecisionDefinitionById(id)));
+    }
+
+    /**
+     * Returns the SHA-256 (base64url) of the form of a start event or user task, as deployed with its process; empty if
+     * the element has no form.
+     */
+    Optional<String> formHash(CommandContext context, String definitionId, String element) {
+        return forms.computeIfAbsent(definitionId + " " + element, id -> findFormHash(context, definitionId, element));
+    }
+
+    /** Returns the names of the facts that records of this process publish. */
+    Set<String> publicFacts(CommandContext context, String definitionId) {
+        return PublicFacts.of(context.getProcessEngineConfiguration()
+                .getDeploymentCache()
+                .findDeployedProcessDefinitionById(definitionId));
+    }
+
+    /** Returns the decision table; empty if the decision uses other logic. */
+    Optional<DmnDecisionTableImpl> table(CommandContext context, String definitionId) {
+        Object decision = context.getProcessEngineConfiguration()
+                .getDeploymentCache()
+                .findDeployedDecisionDefinitionById(definitionId);
+        return decision instanceof DmnDecision known && known.getDecisionLogic() instanceof DmnDecisionTableImpl table
+                ? Optional.of(table)
+                : Optional.empty();
+    }
+
+    private static Optional<String> findFormHash(CommandContext context, String definitionId, String element) {
+        ProcessDefinitionEntity process = context.getProcessEngineConfiguration()
+                .getDeploymentCache()
+                .findDeployedProcessDefinitionById(definitionId);
+        TaskDefinition task = process.getTaskDefinitions().get(element);
+        boolean start =
+                process.getInitial() != null && process.getInitial().getId().equals(element);
+        FormDefinition form = task != null ? task.getFormDefinition() : start ? process.getStartFormDefinition() : null;
+        if (form == null || form.getOperatonFormDefinitionKey() == null) {
+            return Optional.empty();
+        }
+        OperatonFormDefinitionEntity definition = context.getOperatonFormDefinitionManager()
+                .findDefinitionByDeploymentAndKey(
+                        process.getDeploymentId(),
+                        form.getOperatonFormDefinitionKey().getExpressionText());
+        return Optional.ofNullable(definition)
+                .map(found -> hash(context, found.getDeploymentId(), found.getResourceName()));
+    }
+
+    private static String hash(CommandContext context, String deploymentId, String resourceName) {
+        return RecordDigests.hash(context.getResourceManager()
+                .findResourceByDeploymentIdAndResourceName(deploymentId, resourceName)
+                .getBytes());
+    }
+
+    private static Model toModel(CommandContext context, ResourceDefinition definition) {
+        return new Model(
+                definition.getKey(),
+                definition.getVersion(),
+                hash(context, definition.getDeploymentId(), definition.getResourceName()));
+    }
+}

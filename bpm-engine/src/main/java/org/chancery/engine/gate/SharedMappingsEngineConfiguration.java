@@ -1,0 +1,42 @@
+package org.chancery.engine.gate;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ibatis.session.Configuration;
+import org.apache.ibatis.session.SqlSession;
+import org.apache.ibatis.session.defaults.DefaultSqlSession;
+import org.apache.ibatis.session.defaults.DefaultSqlSessionFactory;
+import org.apache.ibatis.transaction.Transaction;
+import org.operaton.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
+
+/**
+ * An engine configuration that parses the SQL mappings once per JVM, because parsing takes seconds and dominates
+ * startup. Unlike with Operaton's own sharing option, each engine keeps its own database.
+ */
+public final class SharedMappingsEngineConfiguration extends StandaloneProcessEngineConfiguration {
+
+    /** The settings that the mappings depend on. */
+    private record Dialect(String database, String tablePrefix, boolean batches, Integer timeoutSeconds) {}
+
+    private static final Map<Dialect, Configuration> PARSED = new ConcurrentHashMap<>();
+
+    @Override
+    protected void initSqlSessionFactory() {
+        Dialect dialect = new Dialect(databaseType, databaseTablePrefix, isJdbcBatchProcessing(), jdbcStatementTimeout);
+        Configuration mappings = PARSED.computeIfAbsent(dialect, first -> parse());
+        sqlSessionFactory = new DefaultSqlSessionFactory(mappings) {
+            @Override
+            public SqlSession openSession() {
+                Transaction transaction = transactionFactory.newTransaction(dataSource, null, false);
+                return new DefaultSqlSession(mappings, mappings.newExecutor(transaction), false);
+            }
+        };
+    }
+
+    private Configuration parse() {
+        super.initSqlSessionFactory();
+        Configuration mappings = sqlSessionFactory.getConfiguration();
+        mappings.setEnvironment(null); // prevents access to the first engine's database
+        return mappings;
+    }
+}

@@ -1,0 +1,48 @@
+package org.chancery.engine.identity;
+
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/**
+ * The preassigned id of the command running on this thread. The command's first record carries it, so a caller that
+ * lost the response can check whether the command took effect. Rejected and read-only transactions do not consume the
+ * id.
+ */
+public final class CommandIdContext {
+
+    private static final ThreadLocal<CommandIdContext> CURRENT = new ThreadLocal<>();
+
+    private final UUID id;
+    private boolean used;
+
+    private CommandIdContext(UUID id) {
+        this.id = id;
+    }
+
+    /** Runs a command with an unused id. May be nested in a command that has the same id. */
+    public static <T> T runWith(UUID id, Supplier<T> command) {
+        if (next().filter(id::equals).isPresent()) {
+            return command.get();
+        }
+        CURRENT.set(new CommandIdContext(id));
+        try {
+            return command.get();
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /** Returns the id for the command's next record; empty if the record needs a new id. */
+    public static Optional<UUID> next() {
+        return Optional.ofNullable(CURRENT.get()).filter(command -> !command.used).map(command -> command.id);
+    }
+
+    /** Marks the id as used, so further records of the command get their own ids. */
+    public static void markCommitted(UUID record) {
+        CommandIdContext command = CURRENT.get();
+        if (command != null && command.id.equals(record)) {
+            command.used = true;
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package org.chancery.engine.message;
+
+import java.sql.Connection;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.model.MessageDeclarations;
+import org.chancery.engine.shard.ShardContext;
+import org.chancery.engine.shard.ShardIdScheme;
+import org.operaton.bpm.engine.delegate.DelegateExecution;
+import org.operaton.bpm.engine.delegate.JavaDelegate;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+
+/** Implements {@code ${sendMessage}}. The message is sent if and only if the sender's transaction commits. */
+public final class SendMessageDelegate implements JavaDelegate {
+
+    private final ShardContext shard;
+    private final Function<DelegateExecution, Optional<String>> cases;
+
+    /** @param cases resolves an execution to its case number */
+    public SendMessageDelegate(ShardContext shard, Function<DelegateExecution, Optional<String>> cases) {
+        this.shard = shard;
+        this.cases = cases;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        Connection connection = TransactionRunner.connection(Context.getCommandContext());
+        MessageDeclarations model = shard.replica()
+                .models()
+                .files()
+                .process(execution.getProcessDefinitionId())
+                .messaging();
+        MessageDeclarations.OutgoingMessage sending = model.outgoing().get(execution.getCurrentActivityId());
+        String recipient = Objects.toString(execution.getVariable(sending.recipient()), "")
+                .strip()
+                .toUpperCase(Locale.ROOT);
+        MailboxRepository.Envelope envelope = new MailboxRepository.Envelope(
+                RecordId.format(UUID.randomUUID()),
+                cases.apply(execution).orElseThrow(() -> new IllegalStateException("only cases can send messages")),
+                ShardIdScheme.shardOfCase(recipient));
+        new MailboxRepository(connection).enqueue(envelope);
+        CaseEventRecorder sender =
+                new CaseEventRecorder(connection, ((ExecutionEntity) execution).getRootProcessInstanceId());
+        Map<String, Object> fields = values(execution, model.fieldsAt(execution.getCurrentActivityId()));
+        sender.add(CaseMessage.sentTransition(sender, envelope, sending.name(), recipient, fields)
+                .with("shard", envelope.responsibleShard(shard.jurisdictions(connection)))); // a known shard name, never user input
+    }
+
+    private static Map<String, Object> values(DelegateExecution execution, Set<String> names) {
+        Map<String, Object> values = new HashMap<>();
+        for (String name : names) {
+            Optional.ofNullable(execution.getVariable(name)).ifPresent(value -> values.put(name, toMessageValue(value)));
+        }
+        return values;
+    }
+
+    /** Converts dates (RFC 3339), and integers that JSON would round (RFC 8785 §3.2.2.3), to strings. */
+    private static Object toMessageValue(Object value) {
+        return switch (value) {
+            case Date moment -> moment.toInstant().toString();
+            case Long large when Math.abs(large.doubleValue()) >= 0x1p53 -> large.toString();
+            default -> value;
+        };
+    }
+}

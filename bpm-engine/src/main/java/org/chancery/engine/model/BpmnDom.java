@@ -1,0 +1,85 @@
+package org.chancery.engine.model;
+
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.w3c.dom.Element;
+import org.w3c.dom.NamedNodeMap;
+import org.w3c.dom.Node;
+import org.w3c.dom.NodeList;
+
+/** Namespaces and DOM traversal for the model rules. */
+public final class BpmnDom {
+
+    public static final String MODEL = "http://www.omg.org/spec/BPMN/20100524/MODEL";
+
+    /** The only supported extension namespace; {@link NamespaceRule} rejects others. */
+    static final String EXTENSIONS = "http://camunda.org/schema/1.0/bpmn";
+
+    private BpmnDom() {}
+
+    public static Stream<Element> walk(Element root) {
+        return Stream.concat(Stream.of(root), children(root).flatMap(BpmnDom::walk));
+    }
+
+    public static Stream<Element> children(Element parent) {
+        NodeList nodes = parent.getChildNodes();
+        return IntStream.range(0, nodes.getLength())
+                .mapToObj(nodes::item)
+                .filter(Element.class::isInstance)
+                .map(Element.class::cast);
+    }
+
+    public static Stream<Node> attributes(Element element) {
+        NamedNodeMap attributes = element.getAttributes();
+        return IntStream.range(0, attributes.getLength()).mapToObj(attributes::item);
+    }
+
+    public static boolean is(Element element, String localName) {
+        return localName.equals(element.getLocalName()) && MODEL.equals(element.getNamespaceURI());
+    }
+
+    public static boolean isExtension(Element element, String localName) {
+        return localName.equals(element.getLocalName()) && EXTENSIONS.equals(element.getNamespaceURI());
+    }
+
+    public static Optional<String> extension(Element element, String name) {
+        return element.hasAttributeNS(EXTENSIONS, name)
+                ? Optional.of(element.getAttributeNS(EXTENSIONS, name))
+                : Optional.empty();
+    }
+
+    /** Returns the value of an element's own extension property. */
+    static Optional<String> property(Element owner, String name) {
+        return children(owner)
+                .filter(current -> is(current, "extensionElements"))
+                .flatMap(BpmnDom::walk)
+                .filter(current -> isExtension(current, "property") && name.equals(current.getAttribute("name")))
+                .map(current -> current.getAttribute("value").strip())
+                .findFirst();
+    }
+
+    /** Returns the id of the BPMN element that owns an extension property. */
+    static String ownerId(Element property) {
+        return owner(property).map(owner -> owner.getAttribute("id")).orElse("");
+    }
+
+    static Optional<Element> owner(Element property) {
+        Node node = property;
+        while (node instanceof Element current && !MODEL.equals(current.getNamespaceURI())
+                || node instanceof Element extensions && is(extensions, "extensionElements")) {
+            node = node.getParentNode();
+        }
+        return node instanceof Element owner ? Optional.of(owner) : Optional.empty();
+    }
+
+    /** Returns the id of the element or its nearest ancestor with one, which an analyst can find on the diagram. */
+    static String idOf(Element element) {
+        for (Node node = element; node instanceof Element current; node = node.getParentNode()) {
+            if (current.hasAttribute("id")) {
+                return current.getAttribute("id");
+            }
+        }
+        return "";
+    }
+}

@@ -1,0 +1,56 @@
+package org.chancery.engine.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.chancery.engine.Actor;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.persistence.TransactionRunner;
+
+/** Runs the checks of {@link DeploymentGuard} and additional ones. Read-only, so it also works on a standby. */
+public final class DefaultModelCheckService implements ModelCheckService {
+
+    /** Rules whose findings do not block a release. */
+    private static final List<ModelRule> WARNINGS = List.of(new LatestDecisionRule(), DecisionTableRule.WARNINGS);
+
+    private final TransactionRunner transactions;
+    private final ModelRuleChecker checker;
+    private final Consumer<Actor> authorizer;
+
+    /** Rules that block a release from the workbench. They do not apply to direct deployments. */
+    private final List<ModelRule> releaseRules;
+
+    /** @param authorizer throws if the actor is not authorised */
+    public DefaultModelCheckService(TransactionRunner transactions, ModelRuleChecker checker, EngineConfig config, Consumer<Actor> authorizer) {
+        this.transactions = transactions;
+        this.checker = checker;
+        this.authorizer = authorizer;
+        // Without a calendar there are no legal clocks, so the public service rules do not apply.
+        this.releaseRules = config.businessCalendar().isPresent() ? List.of(new PublicServiceRule(config.services())) : List.of();
+    }
+
+    @Override
+    public Result check(Actor actor, ModelFiles files) {
+        authorizer.accept(actor);
+        return transactions.run(connection -> {
+            DeploymentValidator validator = new DeploymentValidator(checker, files.resources());
+            List<Finding> errors = new ArrayList<>(deploymentErrors(validator));
+            errors.addAll(validator.applyRules(releaseRules));
+            List<Finding> warnings = new ArrayList<>(validator.warnings());
+            warnings.addAll(validator.applyRules(WARNINGS));
+            return new Result(List.copyOf(errors), List.copyOf(warnings));
+        });
+    }
+
+    private static List<Finding> deploymentErrors(DeploymentValidator validator) {
+        try {
+            return validator.errors();
+        } catch (NotPermitted e) {
+            return List.of(new Finding("", "", e.code(), e.details()));
+        }
+    }
+}

@@ -1,0 +1,228 @@
+package org.chancery.engine.model;
+
+import java.io.ByteArrayInputStream;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelService;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.identity.ActorContext;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.RepositoryService;
+import org.operaton.bpm.engine.history.UserOperationLogEntry;
+import org.operaton.bpm.engine.repository.Deployment;
+import org.operaton.bpm.engine.repository.DeploymentBuilder;
+import org.operaton.bpm.engine.repository.ProcessApplicationDeployment;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
+
+/** Provides the deployed models from the engine's repository. */
+public final class DefaultModelService implements ModelService {
+
+    private static final Map<String, String> BUNDLE_SUFFIXES = Map.of("zh-CN", "zh_CN", "en", "en");
+
+    private final ProcessEngine engine;
+    private final RepositoryService repository;
+    private final TransactionRunner transactions;
+    private final DeploymentResourceCache files;
+
+    public DefaultModelService(ProcessEngine engine, TransactionRunner transactions) {
+        this.engine = engine;
+        this.repository = engine.getRepositoryService();
+        this.transactions = transactions;
+        this.files = new DeploymentResourceCache(repository);
+    }
+
+    /** The parsed files of deployed definitions. */
+    public DeploymentResourceCache files() {
+        return files;
+    }
+
+    /** Clears the cached files, in case they were read from corrupt rows. */
+    public void clearCache() {
+        files.clear();
+    }
+
+    @Override
+    public List<Service> services() {
+        return repository.createProcessDefinitionQuery().withoutTenantId().latestVersion().active().list().stream()
+                .flatMap(definition -> toService(definition).stream())
+                .sorted(Comparator.comparing(Service::key))
+                .toList();
+    }
+
+    private Optional<Service> toService(ProcessDefinition definition) {
+        return files.process(definition.getId()).startForm().map(form -> {
+            Map<String, String> titles = new HashMap<>();
+            Map<String, String> summaries = new HashMap<>();
+            BUNDLE_SUFFIXES.keySet().forEach(language -> {
+                Map<String, String> texts = texts(definition.getId(), language);
+                String name = Optional.ofNullable(definition.getName()).orElse(definition.getKey());
+                titles.put(language, texts.getOrDefault("title", name));
+                summaries.put(language, texts.getOrDefault("summary", ""));
+            });
+            return new Service(
+                    definition.getKey(), definition.getId(), definition.getVersion(), titles, summaries, form);
+        });
+    }
+
+    @Override
+    public List<Version> versions() {
+        return repository.createProcessDefinitionQuery().list().stream()
+                .map(this::toVersion)
+                .sorted(Comparator.comparing(Version::deployedAt)
+                        .thenComparing(Version::version)
+                        .reversed())
+                .toList();
+    }
+
+    private Version toVersion(ProcessDefinition definition) {
+        Deployment deployment = repository
+                .createDeploymentQuery()
+                .deploymentId(definition.getDeploymentId())
+                .singleResult();
+        return new Version(
+                definition.getKey(),
+                definition.getId(),
+                definition.getVersion(),
+                files.sha256(definition),
+                Instant.ofEpochMilli(deployment.getDeploymentTime().getTime()),
+                deployedBy(deployment.getId()));
+    }
+
+    /** Returns the person who requested the deployment; empty if the node itself deployed it. */
+    private String deployedBy(String deploymentId) {
+        return engine
+                .getHistoryService()
+                .createUserOperationLogQuery()
+                .deploymentId(deploymentId)
+                .operationType(UserOperationLogEntry.OPERATION_TYPE_CREATE)
+                .list()
+                .stream()
+                .map(UserOperationLogEntry::getUserId)
+                .findFirst()
+                .orElse("");
+    }
+
+    @Override
+    public List<Version> deploy(Actor actor, String name, Map<String, byte[]> resources) {
+        DeploymentGuard.requirePermission(Optional.of(actor));
+        return ActorContext.runAs(actor, () -> deploy(name, resources));
+    }
+
+    /** Deploys as the current actor, or as the node itself if there is none. */
+    public List<Version> deploy(String name, Map<String, byte[]> resources) {
+        String deployed = transactions.run(connection -> insert(name, resources));
+        return repository.createProcessDefinitionQuery().deploymentId(deployed).list().stream()
+                .map(this::toVersion)
+                .toList();
+    }
+
+    /** @return the deployment id; that of an existing deployment if nothing has changed */
+    private String insert(String name, Map<String, byte[]> resources) {
+        engine.getIdentityService()
+                .setAuthenticatedUserId(ActorContext.current().map(Actor::personId).orElse(null));
+        try {
+            DeploymentBuilder deployment = repository
+                    .createDeployment()
+                    .name(name)
+                    // duplicate filtering requires this source
+                    .source(ProcessApplicationDeployment.PROCESS_APPLICATION_DEPLOYMENT_SOURCE)
+                    .enableDuplicateFiltering(false);
+            resources.forEach((file, content) -> deployment.addInputStream(file, new ByteArrayInputStream(content)));
+            return deployment.deploy().getId();
+        } finally {
+            engine.getIdentityService().clearAuthentication();
+        }
+    }
+
+    @Override
+    public String diagram(String definitionId) {
+        ProcessDefinition definition = requireDefinition(definitionId);
+        return files.text(definition.getDeploymentId(), definition.getResourceName())
+                .orElseThrow(() -> new EngineException.NotFound("model", definitionId));
+    }
+
+    @Override
+    public Optional<byte[]> findByHash(String sha256) {
+        return files.findByHash(sha256);
+    }
+
+    @Override
+    public Optional<byte[]> findPublicByHash(String sha256) {
+        return files.findDefinitionByHash(sha256);
+    }
+
+    @Override
+    public String form(String definitionId, String formKey) {
+        return files.formText(requireDefinition(definitionId).getDeploymentId(), formKey)
+                .orElseThrow(() -> new EngineException.NotFound("form", formKey));
+    }
+
+    @Override
+    public Map<String, String> texts(String definitionId, String languageTag) {
+        String suffix = "_" + BUNDLE_SUFFIXES.getOrDefault(languageTag, "en") + ".properties";
+        // Avoid the engine's query: it parses the model, so an unreadable one would break every list with its steps.
+        return transactions
+                .run(connection -> Jdbc.query(
+                        connection,
+                        "select DEPLOYMENT_ID_, KEY_ from ACT_RE_PROCDEF where ID_ = ?",
+                        row -> Map.entry(row.getString(1), row.getString(2) + suffix),
+                        definitionId))
+                .stream()
+                .map(file -> files.messages(file.getKey(), file.getValue()))
+                .findFirst()
+                .orElseThrow(() -> new EngineException.NotFound("definition", definitionId));
+    }
+
+    /** Returns all files deployed with a version. */
+    public ModelFiles files(ModelRevisionRef.DeployedVersion version) {
+        ProcessDefinition definition = Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(version.service())
+                        .processDefinitionVersion(Math.max(1, version.version()))
+                        .withoutTenantId()
+                        .singleResult())
+                .filter(found -> found.getVersion() == version.version())
+                .orElseThrow(() -> new EngineException.NotFound("definition", version.text()));
+        return ModelFiles.read(files.files(definition.getDeploymentId()));
+    }
+
+    /** Returns the latest version of a process, if any. */
+    public Optional<ModelRevisionRef.DeployedVersion> findCurrentVersion(String service) {
+        return Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(service)
+                        .withoutTenantId()
+                        .latestVersion()
+                        .singleResult())
+                .map(newest -> new ModelRevisionRef.DeployedVersion(service, newest.getVersion()));
+    }
+
+    /** Returns the latest version of a service, which must not be suspended. */
+    public ProcessDefinition requireLatestActive(String service) {
+        return Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionKey(service)
+                        .withoutTenantId()
+                        .latestVersion()
+                        .active()
+                        .singleResult())
+                .orElseThrow(() -> new EngineException.NotFound("service", service));
+    }
+
+    private ProcessDefinition requireDefinition(String definitionId) {
+        return Optional.ofNullable(repository
+                        .createProcessDefinitionQuery()
+                        .processDefinitionId(definitionId)
+                        .singleResult())
+                .orElseThrow(() -> new EngineException.NotFound("definition", definitionId));
+    }
+}

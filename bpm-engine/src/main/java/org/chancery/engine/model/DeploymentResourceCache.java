@@ -1,0 +1,258 @@
+package org.chancery.engine.model;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.RecordDigests;
+import org.operaton.bpm.engine.RepositoryService;
+import org.operaton.bpm.engine.repository.DecisionDefinition;
+import org.operaton.bpm.engine.repository.Deployment;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
+import org.operaton.bpm.engine.repository.Resource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Caches the parsed files of deployments. Deployments are immutable and their ids are never reused, so entries stay
+ * valid even when the node loses leadership.
+ */
+public final class DeploymentResourceCache {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeploymentResourceCache.class);
+
+    private static final Pattern MESSAGE_BUNDLE = Pattern.compile(".*_(en|zh_CN)\\.properties");
+
+    private final RepositoryService repository;
+    private final Map<String, Map<String, byte[]>> deployments = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, byte[]>> definitions = new ConcurrentHashMap<>();
+    private final Map<String, ProcessMetadata> processes = new ConcurrentHashMap<>();
+    private final Map<String, ProcessOutline> outlines = new ConcurrentHashMap<>();
+    private final Map<String, FormSchema> forms = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, String>> messages = new ConcurrentHashMap<>();
+
+    public DeploymentResourceCache(RepositoryService repository) {
+        this.repository = repository;
+    }
+
+    /** Clears the cache, in case it was filled from corrupt rows. */
+    public void clear() {
+        List.of(deployments, definitions, processes, outlines, forms, messages).forEach(Map::clear);
+    }
+
+    /** Returns the parsed process of a definition. */
+    public ProcessMetadata process(String definitionId) {
+        ProcessMetadata cached = processes.get(definitionId);
+        if (cached != null) {
+            return cached;
+        }
+        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
+        byte[] content = files(definition.getDeploymentId()).get(definition.getResourceName());
+        try {
+            ProcessMetadata process =
+                    ProcessMetadata.of(ModelFile.read(definition.getResourceName(), content), definition.getKey());
+            processes.put(definitionId, process);
+            return process;
+        } catch (ModelFile.UnreadableModelException e) {
+            throw new EngineException.Failed("deployed model cannot be read: " + definition.getResourceName(), e);
+        }
+    }
+
+    /** Returns the steps of a definition and the variables that control them. */
+    public ProcessOutline outline(String definitionId) {
+        ProcessOutline cached = outlines.get(definitionId);
+        if (cached != null) {
+            return cached;
+        }
+        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
+        Map<String, byte[]> deployed = files(definition.getDeploymentId());
+        List<ModelFile> decisions = deployed.keySet().stream()
+                .filter(name -> name.endsWith(".dmn"))
+                .map(name -> parseModel(name, deployed))
+                .toList();
+        ProcessOutline outline = ProcessOutline.of(parseModel(definition.getResourceName(), deployed), definition.getKey(), decisions);
+        outlines.put(definitionId, outline);
+        return outline;
+    }
+
+    private static ModelFile parseModel(String name, Map<String, byte[]> deployed) {
+        try {
+            return ModelFile.read(name, deployed.get(name));
+        } catch (ModelFile.UnreadableModelException e) {
+            throw new EngineException.Failed("deployed model cannot be read: " + name, e);
+        }
+    }
+
+    /** Returns a parsed form from the definition's deployment. */
+    public FormSchema form(String definitionId, String formKey) {
+        return forms.computeIfAbsent(definitionId + "/" + formKey, key -> {
+            String deploymentId = repository.getProcessDefinition(definitionId).getDeploymentId();
+            return formText(deploymentId, formKey)
+                    .map(DeploymentResourceCache::parseForm)
+                    .orElseThrow(() -> new EngineException.NotFound("form", formKey));
+        });
+    }
+
+    /** Returns the keys of the fields that are editable in any form of the process. Read-only fields are derived. */
+    public Set<String> editableFields(String definitionId) {
+        ProcessMetadata process = process(definitionId);
+        return Stream.concat(process.startForm().stream(), process.taskForms().values().stream())
+                .distinct()
+                .flatMap(form -> form(definitionId, form).fields().stream())
+                .filter(field -> !field.readOnly())
+                .map(FormField::key)
+                .collect(Collectors.toSet());
+    }
+
+    /** Finds a form schema by key or, for older Modeler references, by file name. */
+    Optional<String> formText(String deploymentId, String formKey) {
+        Optional<String> byFile = text(deploymentId, formKey + ".form");
+        if (byFile.isPresent() && parseForm(byFile.get()).id().equals(formKey)) {
+            return byFile;
+        }
+        return files(deploymentId).entrySet().stream()
+                .filter(file -> file.getKey().endsWith(".form"))
+                .map(file -> new String(file.getValue(), StandardCharsets.UTF_8))
+                .filter(schema -> parseForm(schema).id().equals(formKey))
+                .findFirst()
+                .or(() -> byFile);
+    }
+
+    Optional<String> text(String deploymentId, String file) {
+        return Optional.ofNullable(files(deploymentId).get(file))
+                .map(content -> new String(content, StandardCharsets.UTF_8));
+    }
+
+    /** Returns the messages in a file. If it is unreadable, returns none, so pages show ids instead of failing. */
+    Map<String, String> messages(String deploymentId, String file) {
+        return messages.computeIfAbsent(
+                deploymentId + "/" + file,
+                key -> text(deploymentId, file)
+                        .map(content -> parseMessages(key, content))
+                        .orElse(Map.of()));
+    }
+
+    private static Map<String, String> parseMessages(String name, String content) {
+        try {
+            return TextResourceParser.parseProperties(content);
+        } catch (TextResourceParser.MalformedPropertiesException e) {
+            LOG.warn("The message bundle {} cannot be read ({}); screens show ids instead", name, e.getMessage());
+            return Map.of();
+        }
+    }
+
+    /** Returns the model file and message bundles, by name, that a third party needs to read a case. */
+    public Map<String, String> displayResources(String definitionId) {
+        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
+        Map<String, String> resources = new HashMap<>();
+        files(definition.getDeploymentId()).forEach((name, content) -> {
+            if (name.equals(definition.getResourceName()) || MESSAGE_BUNDLE.matcher(name).matches()) {
+                resources.put(name, new String(content, StandardCharsets.UTF_8));
+            }
+        });
+        return resources;
+    }
+
+    /** Returns the deployment time that the engine stored. */
+    public Instant deployedAt(String definitionId) {
+        String deployment = repository.getProcessDefinition(definitionId).getDeploymentId();
+        return repository
+                .createDeploymentQuery()
+                .deploymentId(deployment)
+                .singleResult()
+                .getDeploymentTime()
+                .toInstant();
+    }
+
+    public ModelRevisionRef.DeployedVersion version(String definitionId) {
+        ProcessDefinition definition = repository.getProcessDefinition(definitionId);
+        return new ModelRevisionRef.DeployedVersion(definition.getKey(), definition.getVersion());
+    }
+
+    /** Returns the SHA-256 of the definition's file, as used in records. */
+    public String modelHash(String definitionId) {
+        return sha256(repository.getProcessDefinition(definitionId));
+    }
+
+    String sha256(ProcessDefinition definition) {
+        return RecordDigests.hash(files(definition.getDeploymentId()).get(definition.getResourceName()));
+    }
+
+    Optional<byte[]> findByHash(String sha256) {
+        return repository.createDeploymentQuery().list().stream()
+                .map(Deployment::getId)
+                .flatMap(id -> files(id).values().stream())
+                .filter(content -> RecordDigests.hash(content).equals(sha256))
+                .findFirst();
+    }
+
+    /** Finds the file of a deployed process or decision by its hash. */
+    Optional<byte[]> findDefinitionByHash(String sha256) {
+        return repository.createDeploymentQuery().list().stream()
+                .flatMap(deployment -> definitions(deployment.getId()).entrySet().stream())
+                .filter(file -> file.getKey().equals(sha256))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    /** Returns the definition files of a deployment by hash. */
+    private Map<String, byte[]> definitions(String deploymentId) {
+        Map<String, byte[]> cached = definitions.get(deploymentId);
+        if (cached != null) {
+            return cached;
+        }
+        Stream<String> processes = repository.createProcessDefinitionQuery().deploymentId(deploymentId).list().stream()
+                .map(ProcessDefinition::getResourceName);
+        Stream<String> decisions = repository.createDecisionDefinitionQuery().deploymentId(deploymentId).list().stream()
+                .map(DecisionDefinition::getResourceName);
+        Map<String, byte[]> byHash = new HashMap<>();
+        Stream.concat(processes, decisions)
+                .map(files(deploymentId)::get)
+                .forEach(file -> byHash.put(RecordDigests.hash(file), file));
+        definitions.put(deploymentId, Map.copyOf(byHash));
+        return byHash;
+    }
+
+    Map<String, byte[]> files(String deploymentId) {
+        Map<String, byte[]> cached = deployments.get(deploymentId);
+        if (cached != null) {
+            return cached;
+        }
+        Map<String, byte[]> files = new HashMap<>();
+        for (Resource resource : repository.getDeploymentResources(deploymentId)) {
+            files.put(resource.getName(), readResource(deploymentId, resource));
+        }
+        deployments.put(deploymentId, Map.copyOf(files));
+        return files;
+    }
+
+    private byte[] readResource(String deploymentId, Resource resource) {
+        try (InputStream stream = repository.getResourceAsStream(deploymentId, resource.getName())) {
+            return stream.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static FormSchema parseForm(String text) {
+        try {
+            return FormSchema.parse(text);
+        } catch (FormSchema.MalformedException e) {
+            throw new EngineException.Failed("deployed form cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,181 @@
+package org.chancery.engine.model;
+
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+import org.chancery.engine.model.lint.BpmnLinter;
+import org.operaton.bpm.dmn.engine.DmnEngineException;
+import org.operaton.bpm.engine.ParseException;
+import org.operaton.bpm.engine.Problem;
+import org.operaton.bpm.engine.ProcessEngineException;
+import org.operaton.bpm.engine.impl.ProcessDefinitionQueryImpl;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParse;
+import org.operaton.bpm.engine.impl.bpmn.parser.BpmnParser;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.interceptor.CommandContext;
+import org.operaton.bpm.engine.impl.persistence.entity.DeploymentEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.ResourceEntity;
+import org.operaton.bpm.engine.repository.ProcessDefinition;
+import org.operaton.bpm.model.xml.ModelException;
+
+/**
+ * Runs all checks on a set of files, for a deployment or a dry run. Read-only; must be created and used within one
+ * engine command.
+ */
+final class DeploymentValidator {
+
+    private final Map<String, byte[]> resources;
+    private final List<Finding> readErrors = new ArrayList<>();
+    private final ParsedDeployment files;
+    private final List<BpmnLinter> linters;
+
+    /** @param resources file name to content */
+    DeploymentValidator(ModelRuleChecker checker, Map<String, byte[]> resources) {
+        this.resources = new TreeMap<>(resources);
+        this.files = checker.read(resources, DeploymentValidator::isDeployed, readErrors);
+        this.linters = files.processes().stream()
+                .map(file -> new BpmnLinter(file.name(), file.root()))
+                .toList();
+    }
+
+    /** @throws EngineException.NotPermitted if some nodes do not support these models yet */
+    List<Finding> errors() {
+        List<Finding> findings = new ArrayList<>(readErrors);
+        findings.addAll(applyRules(ModelRuleChecker.RULES));
+        findings.addAll(applyRules(List.of(new StartMessageRule(DeploymentValidator::findProcessStartedBy))));
+        if (findings.stream().noneMatch(found -> found.element().isEmpty())) { // all files were readable
+            findings.addAll(checkCrossProcessSeparation(resources));
+        }
+        // Skip the engine's parser for files with lint errors; it would report the same problems differently.
+        Set<String> invalid = new HashSet<>();
+        linters.stream().flatMap(linter -> linter.errors().stream()).forEach(found -> {
+            findings.add(found);
+            invalid.add(found.resource());
+        });
+        resources.entrySet().stream()
+                .filter(file -> !invalid.contains(file.getKey()))
+                .filter(file -> findings.stream().noneMatch(found -> isUnreadable(found, file.getKey())))
+                .flatMap(file -> checkWithEngine(file.getKey(), file.getValue()))
+                .filter(problem -> findings.stream().noneMatch(found -> isDuplicate(found, problem)))
+                .forEach(findings::add);
+        return findings;
+    }
+
+    /** Returns the BPMN lint warnings. */
+    List<Finding> warnings() {
+        return linters.stream().flatMap(linter -> linter.warnings().stream()).toList();
+    }
+
+    /** Applies the rules to the readable files. */
+    List<Finding> applyRules(List<ModelRule> rules) {
+        return rules.stream().flatMap(rule -> rule.check(files)).toList();
+    }
+
+    private static List<Finding> checkCrossProcessSeparation(Map<String, byte[]> resources) {
+        CommandContext context = Context.getCommandContext();
+        CrossProcessSeparationCheck separation = new CrossProcessSeparationCheck(resources);
+        // Avoid the query's list(): it parses every model, so an unreadable one would block its own replacement.
+        ProcessDefinitionQueryImpl latest = new ProcessDefinitionQueryImpl();
+        latest.latestVersion();
+        for (ProcessDefinition process :
+                context.getProcessDefinitionManager().findProcessDefinitionsByQueryCriteria(latest, null)) {
+            ResourceEntity file = context.getResourceManager()
+                    .findResourceByDeploymentIdAndResourceName(process.getDeploymentId(), process.getResourceName());
+            separation.addDeployed(process.getKey(), file.getName(), file.getBytes());
+        }
+        return separation.findings().toList();
+    }
+
+    private static Stream<Finding> checkWithEngine(String name, byte[] content) {
+        if (name.endsWith(".bpmn")) {
+            return parseBpmn(name, content);
+        }
+        return name.endsWith(".dmn") ? parseDmn(name, content) : Stream.empty();
+    }
+
+    /** Returns the DMN engine's errors, without deploying anything. */
+    private static Stream<Finding> parseDmn(String name, byte[] content) {
+        try {
+            Context.getProcessEngineConfiguration()
+                    .getDmnEngineConfiguration()
+                    .getTransformer()
+                    .createTransform()
+                    .modelInstance(new ByteArrayInputStream(content))
+                    .transformDecisionRequirementsGraph();
+            return Stream.empty();
+        } catch (DmnEngineException | ModelException e) {
+            return Stream.of(new Finding(name, "", "model.parse", details(0, 0, e.getMessage())));
+        }
+    }
+
+    /** Returns the engine's parse errors and any forbidden activity behaviours, without deploying anything. */
+    private static Stream<Finding> parseBpmn(String name, byte[] content) {
+        ProcessEngineConfigurationImpl engine = Context.getProcessEngineConfiguration();
+        DeploymentEntity deployment = new DeploymentEntity();
+        deployment.setNew(true); // otherwise the parser treats a missing isExecutable as true
+        try {
+            BpmnParse parse = new BpmnParser(engine.getExpressionManager(), engine.getBpmnParseFactory())
+                    .createParse()
+                    .deployment(deployment)
+                    .sourceInputStream(new ByteArrayInputStream(content))
+                    .name(name);
+            parse.execute();
+            return parse.getProcessDefinitions().stream().flatMap(process -> ActivityBehaviorAllowlist.check(name, process));
+        } catch (ParseException e) {
+            return e.getResourceReports().stream()
+                    .flatMap(report -> report.getErrors().stream())
+                    .map(problem -> toFinding(name, problem));
+        } catch (ProcessEngineException e) {
+            return Stream.of(new Finding(name, "", "model.parse", details(0, 0, e.getMessage())));
+        }
+    }
+
+    private static Finding toFinding(String resource, Problem problem) {
+        return new Finding(
+                resource,
+                Optional.ofNullable(problem.getMainElementId()).orElse(""),
+                "model.parse",
+                details(problem.getLine(), problem.getColumn(), problem.getMessage()));
+    }
+
+    private static Map<String, Object> details(int line, int column, String reason) {
+        return Map.of("line", line, "column", column, "reason", String.valueOf(reason));
+    }
+
+    private static boolean isUnreadable(Finding found, String name) {
+        return found.resource().equals(name) && found.element().isEmpty();
+    }
+
+    /** Returns whether a parser error repeats a rule's finding, which has the clearer message. */
+    private static boolean isDuplicate(Finding found, Finding problem) {
+        return found.resource().equals(problem.resource())
+                && (problem.element().isEmpty() || found.element().equals(problem.element()));
+    }
+
+    private static Optional<String> findProcessStartedBy(String message) {
+        CommandContext context = Context.getCommandContext();
+        return Optional.ofNullable(context.getEventSubscriptionManager()
+                        .findMessageStartEventSubscriptionByNameAndTenantId(message, null))
+                .map(start ->
+                        context.getProcessDefinitionManager().findLatestProcessDefinitionById(start.getConfiguration()))
+                .map(ProcessDefinition::getKey);
+    }
+
+    private static boolean isDeployed(String processKey) {
+        return Context.getCommandContext()
+                        .getProcessDefinitionManager()
+                        .findLatestProcessDefinitionByKeyAndTenantId(processKey, null)
+                != null;
+    }
+}

@@ -1,0 +1,29 @@
+package org.chancery.engine.model;
+
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.w3c.dom.Element;
+
+/** Requires every sequence flow to have an id, which records use to identify the flows taken. */
+final class FlowIdRule implements ModelRule {
+
+    @Override
+    public Stream<Finding> check(ParsedDeployment files) {
+        return files.processes().stream()
+                .flatMap(file -> BpmnDom.walk(file.root())
+                        .filter(element -> BpmnDom.is(element, "sequenceFlow")
+                                && element.getAttribute("id").isBlank())
+                        .map(flow -> finding(file, flow)));
+    }
+
+    /** Reports the finding at the flow's source, since the flow has no id. */
+    private static Finding finding(ModelFile file, Element flow) {
+        String source = flow.getAttribute("sourceRef");
+        return new Finding(
+                file.name(),
+                source,
+                "model.flow-without-id",
+                Map.of("source", source, "target", flow.getAttribute("targetRef")));
+    }
+}

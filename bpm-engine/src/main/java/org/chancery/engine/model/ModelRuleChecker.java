@@ -1,0 +1,149 @@
+package org.chancery.engine.model;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
+
+/**
+ * Applies the rules that a deployment must pass before the engine parses it. Reports all findings at once, in file name
+ * order, so that an analyst can fix them in one pass.
+ */
+public final class ModelRuleChecker {
+
+    /** Maximum file size. A BPMN model of an entire agency is a few hundred kilobytes. */
+    private static final int MAX_FILE_BYTES = 2 * 1024 * 1024;
+
+    static final List<ModelRule> RULES = List.of(
+            new NamespaceRule(),
+            new ScriptRule(),
+            new ClassNameRule(),
+            new ExpressionRule(),
+            new TaskAssignmentRule(),
+            new SeparationRule(),
+            new FlowIdRule(),
+            new ReservedNameRule(),
+            new ReferenceRule(),
+            new UniqueKeyRule(),
+            new PublicFactRule(),
+            new WorkerVariableRule(),
+            new RetentionRule(),
+            new ExOfficioRule(),
+            new DocumentAccessRule(),
+            new TargetDurationRule(),
+            new JurisdictionRule(),
+            new InboxColumnRule(),
+            new MessageRule(),
+            new TemplateRule(),
+            new GatewayCoverageRule(),
+            DecisionTableRule.ERRORS,
+            new DecisionResultRule());
+
+    private final Set<String> handlerNames;
+    private final Set<String> fieldCheckNames;
+
+    /**
+     * @param handlerNames the service task handlers that models may call
+     * @param fieldCheckNames the checks that form fields may reference
+     */
+    public ModelRuleChecker(Set<String> handlerNames, Set<String> fieldCheckNames) {
+        this.handlerNames = Set.copyOf(handlerNames);
+        this.fieldCheckNames = Set.copyOf(fieldCheckNames);
+    }
+
+    /**
+     * @param resources the content by file name
+     * @param isDeployed tests whether a process key is already deployed
+     * @return all findings; empty if the files may be passed to the engine's parser
+     */
+    public List<Finding> check(Map<String, byte[]> resources, Predicate<String> isDeployed) {
+        List<Finding> findings = new ArrayList<>();
+        ParsedDeployment files = read(resources, isDeployed, findings);
+        RULES.stream().flatMap(rule -> rule.check(files)).forEach(findings::add);
+        return findings;
+    }
+
+    /** @param findings collects the errors in individual files */
+    ParsedDeployment read(Map<String, byte[]> resources, Predicate<String> isDeployed, List<Finding> findings) {
+        List<ModelFile> processes = new ArrayList<>();
+        List<ModelFile> decisions = new ArrayList<>();
+        Map<String, FormSchema> forms = new TreeMap<>();
+        Set<String> personal = new HashSet<>();
+        DataSubjectCheck subjects = new DataSubjectCheck();
+        new TreeMap<>(resources).forEach((name, content) -> {
+            if (content.length > MAX_FILE_BYTES) {
+                findings.add(new Finding(name, "", "model.too-large", Map.of("max", MAX_FILE_BYTES)));
+                return;
+            }
+            Optional<Finding> encoding = TextResourceParser.checkEncoding(name, content);
+            if (encoding.isPresent()) {
+                findings.add(encoding.get());
+                return;
+            }
+            switch (suffix(name)) {
+                case "bpmn" -> readModel(name, content, processes, findings);
+                case "dmn" -> readModel(name, content, decisions, findings);
+                case "form" -> readForm(name, content, forms, personal, subjects, findings);
+                case "properties" -> findings.addAll(TextResourceParser.check(name, content));
+                default -> findings.add(new Finding(name, "", "model.file-type", Map.of()));
+            }
+        });
+        return new ParsedDeployment(processes, decisions, forms, personal, handlerNames, isDeployed);
+    }
+
+    private static void readModel(String name, byte[] content, List<ModelFile> into, List<Finding> findings) {
+        try {
+            into.add(ModelFile.read(name, content));
+        } catch (ModelFile.UnreadableModelException e) {
+            findings.add(e.finding());
+        }
+    }
+
+    private void readForm(
+            String name,
+            byte[] content,
+            Map<String, FormSchema> forms,
+            Set<String> personal,
+            DataSubjectCheck subjects,
+            List<Finding> findings) {
+        try {
+            FormSchema form = FormSchema.parse(new String(content, StandardCharsets.UTF_8));
+            if (forms.put(form.id(), form) != null) {
+                findings.add(new Finding(name, "", "model.form-twice", Map.of("key", form.id())));
+            }
+            form.fields().stream()
+                    .filter(FormField::personal)
+                    .map(FormField::key)
+                    .forEach(personal::add);
+            findings.addAll(subjects.check(name, form));
+            allFields(form.fields())
+                    .filter(field -> field.check().isPresent()
+                            && !fieldCheckNames.contains(field.check().get()))
+                    .forEach(field -> findings.add(new Finding(
+                            name,
+                            field.key(),
+                            "form.unknown-check",
+                            Map.of("check", field.check().get()))));
+        } catch (FormSchema.MalformedException e) {
+            findings.add(new Finding(name, "", e.code(), e.details()));
+        }
+    }
+
+    /** Returns the fields, including those nested in lists. */
+    private static Stream<FormField> allFields(List<FormField> fields) {
+        return fields.stream().flatMap(field -> Stream.concat(Stream.of(field), allFields(field.items())));
+    }
+
+    private static String suffix(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+}

@@ -1,0 +1,25 @@
+package org.chancery.engine.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.chancery.engine.form.FormSchema;
+
+/**
+ * The parsed files of a deployment.
+ *
+ * @param processes the well-formed BPMN files
+ * @param decisions the well-formed DMN files
+ * @param forms the forms by key
+ * @param personalFields the keys of fields that any form marks as personal
+ * @param handlerNames the service task handlers that models may call
+ * @param isDeployed tests whether a process key is already deployed
+ */
+record ParsedDeployment(
+        List<ModelFile> processes,
+        List<ModelFile> decisions,
+        Map<String, FormSchema> forms,
+        Set<String> personalFields,
+        Set<String> handlerNames,
+        Predicate<String> isDeployed) {}

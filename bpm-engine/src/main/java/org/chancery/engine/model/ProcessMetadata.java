@@ -1,0 +1,176 @@
+package org.chancery.engine.model;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.form.FormField;
+import org.chancery.engine.form.FormSchema;
+import org.chancery.engine.gate.PublicFacts;
+import org.w3c.dom.Element;
+
+/**
+ * The metadata of a deployed process that views and forms need.
+ *
+ * @param startForm the key of the applicant's start form
+ * @param taskForms the form key by user task id, in file order
+ * @param taskGroups the candidate groups by user task id; empty for the applicant's tasks
+ * @param opensDocuments by user task id, whether the task grants access to the applicant's documents, if declared
+ * @param names the element names by id
+ * @param flows the sequence flows
+ * @param workerInputs by task id, the variables that an external worker receives
+ * @param workerResults by task id, the variables that an external worker may set
+ * @param errors the declared error codes
+ * @param retentionDays the days for which personal data must be retained after a case ends, if declared
+ * @param jurisdiction the key of the start form field that selects the case's shard
+ * @param inboxColumns the keys of the fields that inboxes show, filter and sort by
+ * @param templates the template handlers by task id
+ * @param exOfficio whether the office starts cases on its own initiative; see {@link #EX_OFFICIO}
+ */
+public record ProcessMetadata(
+        Optional<String> startForm,
+        Map<String, String> taskForms,
+        Map<String, Set<String>> taskGroups,
+        Map<String, Boolean> opensDocuments,
+        Map<String, String> names,
+        List<Flow> flows,
+        Map<String, Set<String>> workerInputs,
+        Map<String, Set<String>> workerResults,
+        Set<String> errors,
+        Optional<Integer> retentionDays,
+        Optional<String> jurisdiction,
+        List<String> inboxColumns,
+        MessageDeclarations messaging,
+        Map<String, TemplateHandler> templates,
+        boolean exOfficio) {
+
+    /** Extension property of an external task: names of the variables its worker may set, as in {@code publicFacts}. */
+    static final String WORKER_RESULTS = "workerResults";
+
+    /** Extension property of an external task: names of the variables passed to its worker; none by default. */
+    static final String WORKER_INPUTS = "workerInputs";
+
+    /** Extension property of a user task, see {@link #opensDocuments}. */
+    static final String OPENS_DOCUMENTS = "opensDocuments";
+
+    /** Extension property of the process: days, see {@link #retentionDays}. */
+    static final String RETENTION_DAYS = "retentionDays";
+
+    /** Extension property of the process, see {@link #jurisdiction}. */
+    static final String JURISDICTION = "jurisdiction";
+
+    /** Extension property of the process, see {@link #inboxColumns}. */
+    static final String INBOX_COLUMNS = "inboxColumns";
+
+    /** Extension property of the process. Applies only without a start form, since such a case has no applicant. */
+    static final String EX_OFFICIO = "exOfficio";
+
+    private static final int MAX_RETENTION_DAYS = 36_525;
+
+    /** A sequence flow between two elements. */
+    public record Flow(String id, String source, String target) {}
+
+    static ProcessMetadata of(ModelFile file, String processKey) {
+        Map<String, String> taskForms = new LinkedHashMap<>();
+        Map<String, Set<String>> taskGroups = new LinkedHashMap<>();
+        Map<String, Boolean> opensDocuments = new LinkedHashMap<>();
+        Map<String, String> names = new LinkedHashMap<>();
+        List<Flow> flows = new ArrayList<>();
+        Map<String, Set<String>> workerInputs = new LinkedHashMap<>();
+        Map<String, Set<String>> workerResults = new LinkedHashMap<>();
+        Optional<String> start = Optional.empty();
+        Optional<Integer> retention = Optional.empty();
+        var process = BpmnDom.walk(file.root())
+                .filter(element -> BpmnDom.is(element, "process") && processKey.equals(element.getAttribute("id")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no process " + processKey + " in " + file.name()));
+        for (var element : BpmnDom.walk(process).toList()) {
+            if (element.hasAttribute("id")) {
+                names.put(element.getAttribute("id"), element.getAttribute("name"));
+            }
+            if (BpmnDom.isExtension(element, "property") && WORKER_RESULTS.equals(element.getAttribute("name"))) {
+                workerResults.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
+            } else if (BpmnDom.isExtension(element, "property") && WORKER_INPUTS.equals(element.getAttribute("name"))) {
+                workerInputs.put(BpmnDom.ownerId(element), PublicFacts.parseNames(element.getAttribute("value")));
+            } else if (BpmnDom.isExtension(element, "property") && RETENTION_DAYS.equals(element.getAttribute("name"))) {
+                retention = parseDays(element.getAttribute("value"));
+            } else if (BpmnDom.is(element, "sequenceFlow")) {
+                flows.add(new Flow(element.getAttribute("id"), element.getAttribute("sourceRef"), element.getAttribute("targetRef")));
+            } else if (BpmnDom.is(element, "userTask")) {
+                FormReference.of(element).ifPresent(form -> taskForms.put(element.getAttribute("id"), form));
+                taskGroups.put(element.getAttribute("id"), candidateGroups(element));
+                BpmnDom.property(element, OPENS_DOCUMENTS)
+                        .ifPresent(value -> opensDocuments.put(element.getAttribute("id"), value.equals("true")));
+            } else if (BpmnDom.is(element, "startEvent") && element.getParentNode() == process && start.isEmpty()) {
+                start = FormReference.of(element);
+            }
+        }
+        Set<String> errors = BpmnDom.walk(file.root())
+                .filter(element ->
+                        BpmnDom.is(element, "error") && !element.getAttribute("errorCode").isBlank())
+                .map(element -> element.getAttribute("errorCode"))
+                .collect(Collectors.toUnmodifiableSet());
+        return new ProcessMetadata(
+                start,
+                taskForms,
+                taskGroups,
+                opensDocuments,
+                names,
+                flows,
+                workerInputs,
+                workerResults,
+                errors,
+                retention,
+                BpmnDom.property(process, JURISDICTION),
+                BpmnDom.property(process, INBOX_COLUMNS).stream()
+                        .flatMap(keys -> Arrays.stream(keys.split("[,\\s]+")))
+                        .filter(key -> !key.isEmpty())
+                        .distinct()
+                        .toList(),
+                MessageDeclarations.of(file, process),
+                TemplateRule.parseAll(process),
+                start.isEmpty() && declaresExOfficio(process));
+    }
+
+    static boolean declaresExOfficio(Element process) {
+        return BpmnDom.property(process, EX_OFFICIO).equals(Optional.of("true"));
+    }
+
+    /** Returns the jurisdiction code entered in a start form, or an empty string. */
+    public String jurisdictionOf(Map<String, Object> form) {
+        return jurisdiction.map(form::get).map(Object::toString).orElse("");
+    }
+
+    /** Finds the field for an inbox column: a public, single-valued start form field or task result. */
+    public Optional<FormField> findColumnField(String key, Function<String, Optional<FormSchema>> forms) {
+        Function<String, Stream<FormField>> field =
+                form -> forms.apply(form).flatMap(schema -> schema.field(key)).stream();
+        return Stream.concat(
+                        startForm.stream().flatMap(field),
+                        taskForms.values().stream().flatMap(field).filter(FormField::result))
+                .filter(found -> !found.personal())
+                .filter(found -> found.kind() != FormField.Kind.LIST && found.kind() != FormField.Kind.CHOICES)
+                .findFirst();
+    }
+
+    /** Parses a whole number of days, up to a century; empty if invalid. */
+    static Optional<Integer> parseDays(String value) {
+        return value.matches("\\d{1,5}") && Integer.parseInt(value) <= MAX_RETENTION_DAYS
+                ? Optional.of(Integer.valueOf(value))
+                : Optional.empty();
+    }
+
+    private static Set<String> candidateGroups(Element userTask) {
+        return BpmnDom.extension(userTask, "candidateGroups").stream()
+                .flatMap(groups -> Arrays.stream(groups.split(",")))
+                .map(String::strip)
+                .filter(group -> !group.isEmpty())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+}

@@ -1,0 +1,64 @@
+package org.chancery.engine.model.lint;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import org.chancery.engine.EngineException.ModelRefused.Finding;
+import org.w3c.dom.Element;
+
+/** Applies all lint rules to one BPMN file. Needs no engine. Thread-safe. */
+public final class BpmnLinter {
+
+    private static final List<BiConsumer<BpmnDefinitions, LintReport>> FILE_RULES =
+            List.of(IdLintRule::check, ReferenceLintRule::check, MessageFlowLintRule::check, ProcessLintRule::check, LinkEventLintRule::checkAcrossScopes);
+
+    private static final List<BiConsumer<BpmnScope, LintReport>> SCOPE_RULES = List.of(
+            SequenceFlowLintRule::check,
+            ConnectivityLintRule::check,
+            ReachabilityLintRule::check,
+            FlowConditionLintRule::check,
+            GatewayLintRule::check,
+            EventGatewayLintRule::check,
+            DeadlockLintRule::check,
+            StartEventLintRule::check,
+            EventTriggerLintRule::check,
+            BoundaryEventLintRule::check,
+            CatchEventLintRule::check,
+            TimerLintRule::check,
+            LinkEventLintRule::check,
+            CompensationLintRule::check,
+            TransactionLintRule::check,
+            ActivityLintRule::check,
+            LoopLintRule::check,
+            ExtensionLintRule::check);
+
+    private final List<Finding> findings;
+
+    /**
+     * @param name the file name
+     * @param root the document element; its depth must be bounded, because traversal is recursive
+     */
+    public BpmnLinter(String name, Element root) {
+        BpmnDefinitions file = new BpmnDefinitions(root);
+        LintReport report = new LintReport(name, file);
+        FILE_RULES.forEach(rule -> rule.accept(file, report));
+        file.scopes().forEach(scope -> SCOPE_RULES.forEach(rule -> rule.accept(scope, report)));
+        findings = report.findings();
+    }
+
+    /** Returns whether the engine treats this {@code <process>} as executable. */
+    public static boolean isExecutable(Element process) {
+        return "true".equals(process.getAttribute("isExecutable").strip());
+    }
+
+    public List<Finding> errors() {
+        return findings.stream().filter(found -> !isAdvice(found)).toList();
+    }
+
+    public List<Finding> warnings() {
+        return findings.stream().filter(BpmnLinter::isAdvice).toList();
+    }
+
+    private static boolean isAdvice(Finding found) {
+        return found.code().startsWith("advice.");
+    }
+}

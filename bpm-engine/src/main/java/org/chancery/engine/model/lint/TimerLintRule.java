@@ -1,0 +1,105 @@
+package org.chancery.engine.model.lint;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.model.BpmnDom;
+import org.operaton.bpm.engine.impl.calendar.CronTimer;
+import org.operaton.bpm.engine.impl.calendar.DateTimeUtil;
+import org.operaton.bpm.engine.impl.calendar.DurationHelper;
+import org.w3c.dom.Element;
+
+/**
+ * Checks that a timer has one ISO 8601 date, duration or cycle (§10.5.5, table 10.101). It uses the engine's parsers,
+ * which would otherwise fail only when the first case reaches the timer.
+ */
+final class TimerLintRule {
+
+    private static final int MAX_LENGTH = 100;
+    private static final Set<String> KINDS = Set.of("timeDate", "timeDuration", "timeCycle");
+
+    /** With a zero period, the engine would loop forever while computing the next occurrence. */
+    private static final Pattern ZERO_PERIOD = Pattern.compile("R.*/P[0.TYMWDHS]*(/.*)?");
+
+    private interface Parser {
+        void parse(String text) throws Exception;
+    }
+
+    private TimerLintRule() {}
+
+    static void check(BpmnScope scope, LintReport report) {
+        for (BpmnNode node : scope.nodes()) {
+            node.definition("timer").ifPresent(timer -> check(node, timer, report));
+            Stream.of("dueDate", "followUpDate")
+                    .flatMap(name -> BpmnDom.extension(node.element(), name).stream())
+                    .filter(text -> !text.isEmpty() && !isParsable(text, TimerLintRule::parseDate))
+                    .forEach(text -> report.add(node.element(), "unrunnable.date", text));
+        }
+    }
+
+    private static void check(BpmnNode event, Element timer, LintReport report) {
+        List<Element> times = BpmnDom.children(timer)
+                .filter(at -> KINDS.contains(at.getLocalName()))
+                .toList();
+        if (times.size() > 1) {
+            report.add(event, "bpmn.two-times");
+        } else if (times.isEmpty() || times.getFirst().getTextContent().isBlank()) {
+            report.add(event, "unrunnable.no-time");
+        } else {
+            checkValue(
+                    event,
+                    times.getFirst().getLocalName(),
+                    times.getFirst().getTextContent().strip(),
+                    report);
+        }
+    }
+
+    private static void checkValue(BpmnNode event, String kind, String text, LintReport report) {
+        if (kind.equals("timeDate") && !isParsable(text, TimerLintRule::parseDate)) {
+            report.add(event.element(), "unrunnable.date", text);
+        } else if (kind.equals("timeDuration") && (text.startsWith("R") || !isParsable(text, DurationHelper::new))) {
+            report.add(event.element(), "unrunnable.duration", text);
+        } else if (kind.equals("timeCycle")) {
+            if (!isParsable(text, TimerLintRule::parseCycle)) {
+                report.add(event.element(), "unrunnable.cycle", text);
+            } else if (event.isInterrupting()
+                    && !(event.is("startEvent") && event.scope().owner().isEmpty())) {
+                report.add(event, "advice.cycle-once");
+            }
+        }
+    }
+
+    private static void parseDate(String text) throws Exception {
+        if (text.startsWith("P")) {
+            new DurationHelper(text);
+        } else {
+            DateTimeUtil.parseDate(text);
+        }
+    }
+
+    private static void parseCycle(String text) throws Exception {
+        if (ZERO_PERIOD.matcher(text).matches()) {
+            throw new IllegalArgumentException("a cycle without a period");
+        } else if (text.startsWith("R")) {
+            new DurationHelper(text);
+        } else {
+            CronTimer.parse(text);
+        }
+    }
+
+    private static boolean isParsable(String text, Parser parser) {
+        if (ExpressionSyntaxCheck.containsExpression(text)) {
+            return true;
+        }
+        if (text.length() > MAX_LENGTH) {
+            return false;
+        }
+        try {
+            parser.parse(text);
+            return true;
+        } catch (Exception unreadable) { // the engine's parsers declare Exception
+            return false;
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** Notifies applicants about their cases. */
-package org.chancery.engine.notice;

@@ -1,0 +1,93 @@
+package org.chancery.engine.notification;
+
+import java.sql.Connection;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.NotificationService;
+import org.chancery.engine.NotificationService.Contact;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseKeyProvider;
+import org.chancery.engine.persistence.PersonalFieldRepository;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.ledger.SubjectKeyStore;
+
+/**
+ * Stores the notification channels of applicants in {@code CH_CONTACT}. The address is a hidden personal field of one
+ * of the applicant's cases, so it is encrypted with their subject key and covered by erasure. The latest
+ * {@link ContactVerification} is stored the same way, without a row in this table.
+ */
+record ContactRepository(Connection connection) {
+
+    private static final String VERIFICATION_SUFFIX = "-offered";
+
+    private record ContactRow(String channel, String language, String caseNumber) {}
+
+    List<String> channels(String applicant) {
+        return findRows(applicant).stream().map(ContactRow::channel).toList();
+    }
+
+    /** Returns the contacts that can be decrypted; none after the applicant is erased. */
+    List<Contact> findByApplicant(String applicant, SubjectKeyStore keys) {
+        return findRows(applicant).stream()
+                .flatMap(contactRow -> decrypt(contactRow.caseNumber(), fieldName(contactRow.channel()), keys)
+                        .map(address -> new Contact(contactRow.channel(), address, contactRow.language()))
+                        .stream())
+                .toList();
+    }
+
+    /** @param file the applicant's oldest case */
+    Optional<ContactVerification> findVerification(CaseEntity file, String channel, SubjectKeyStore keys) {
+        return decrypt(file.number(), fieldName(channel + VERIFICATION_SUFFIX), keys).map(serialized -> ContactVerification.parse(channel, serialized));
+    }
+
+    void put(CaseEntity file, ContactVerification verification, SubjectKeyStore keys) {
+        encrypt(file, fieldName(verification.contact().channel() + VERIFICATION_SUFFIX), verification.serialize(), keys);
+    }
+
+    /** @param file a case of the applicant, whose subject key must exist */
+    void put(CaseEntity file, Contact contact, SubjectKeyStore keys) {
+        encrypt(file, fieldName(contact.channel()), contact.address(), keys);
+        Object[] values = {contact.language(), file.number(), file.applicant(), contact.channel()};
+        String update = "update CH_CONTACT set LANGUAGE_ = ?, CASE_NUMBER_ = ? where APPLICANT_ = ? and CHANNEL_ = ?";
+        if (Jdbc.update(connection, update, values) == 0) {
+            Jdbc.update(
+                    connection,
+                    "insert into CH_CONTACT (LANGUAGE_, CASE_NUMBER_, APPLICANT_, CHANNEL_) values (?, ?, ?, ?)",
+                    values);
+        }
+    }
+
+    /**
+     * Removes a contact. The encrypted address stays readable, as in the ledger, until its key is erased.
+     *
+     * @return {@code false} if there was none
+     */
+    boolean remove(String applicant, String channel) {
+        String delete = "delete from CH_CONTACT where APPLICANT_ = ? and CHANNEL_ = ?";
+        return Jdbc.update(connection, delete, applicant, channel) > 0;
+    }
+
+    private Optional<String> decrypt(String caseNumber, String field, SubjectKeyStore keys) {
+        return Optional.ofNullable(
+                        new PersonalFieldRepository(connection, keys).findByCase(caseNumber).get(field))
+                .flatMap(PersonalFieldRepository.Decrypted::value);
+    }
+
+    private void encrypt(CaseEntity file, String field, String value, SubjectKeyStore keys) {
+        String applicant = file.applicant();
+        byte[] key = new CaseKeyProvider(keys).requireExisting(List.of(applicant)).get(applicant);
+        new PersonalFieldRepository(connection, keys).put(file.number(), field, applicant, key, value);
+    }
+
+    private List<ContactRow> findRows(String applicant) {
+        return Jdbc.query(
+                connection,
+                "select CHANNEL_, LANGUAGE_, CASE_NUMBER_ from CH_CONTACT where APPLICANT_ = ? order by CHANNEL_",
+                row -> new ContactRow(row.getString(1), row.getString(2), row.getString(3)),
+                applicant);
+    }
+
+    private static String fieldName(String channel) {
+        return channel + NotificationService.ADDRESS_FIELD;
+    }
+}

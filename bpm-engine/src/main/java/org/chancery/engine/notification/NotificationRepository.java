@@ -1,0 +1,177 @@
+package org.chancery.engine.notification;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.CaseService.Status;
+import org.chancery.engine.NotificationService.Kind;
+import org.chancery.engine.NotificationService.CaseNotification;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.gate.ActiveSchemaVersion;
+
+/** Accesses {@code CH_NOTICE}. Callers must lock the case before adding a notification, so that numbers are unique. */
+record NotificationRepository(Connection connection) {
+
+    private static final String SELECT =
+            "select n.*, c.DEFINITION_ID_ from CH_NOTICE n" + " join CH_CASE c on c.NUMBER_ = n.CASE_NUMBER_ where ";
+
+    /** The case state that a notification reported. Number 0 is the implicit initial state. */
+    record NotifiedState(
+            int number,
+            Kind kind,
+            Status status,
+            Optional<Instant> promised,
+            Optional<Instant> statutory,
+            Optional<Instant> paused) {
+
+        static final NotifiedState INITIAL =
+                new NotifiedState(0, Kind.RECEIVED, Status.OPEN, Optional.empty(), Optional.empty(), Optional.empty());
+
+        NotifiedState next(Kind nextKind, CaseEntity file, Optional<Instant> pausedSince) {
+            return new NotifiedState(number + 1, nextKind, file.status(), file.promisedAt(), file.statutoryAt(), pausedSince);
+        }
+
+        boolean hasDatesOf(CaseEntity file) {
+            return promised.equals(file.promisedAt()) && statutory.equals(file.statutoryAt());
+        }
+    }
+
+    NotifiedState findLatest(String caseNumber) {
+        return Jdbc.query(
+                        connection,
+                        "select * from CH_NOTICE where CASE_NUMBER_ = ? order by NUMBER_ desc fetch first 1 rows only",
+                        row -> new NotifiedState(
+                                row.getInt("NUMBER_"),
+                                Kind.valueOf(row.getString("KIND_")),
+                                Status.valueOf(row.getString("STATUS_")),
+                                Jdbc.instant(row, "PROMISED_AT_"),
+                                Jdbc.instant(row, "STATUTORY_AT_"),
+                                Jdbc.instant(row, "PAUSED_AT_")),
+                        caseNumber)
+                .stream()
+                .findFirst()
+                .orElse(NotifiedState.INITIAL);
+    }
+
+    /** Locks the case row and returns when its legal clock was paused, if it is paused. */
+    Optional<Instant> lockCase(String caseNumber) {
+        return Jdbc.query(
+                        connection,
+                        "select PAUSED_AT_ from CH_CASE where NUMBER_ = ? for update",
+                        row -> Jdbc.instant(row, "PAUSED_AT_"),
+                        caseNumber)
+                .getFirst();
+    }
+
+    /** Adds a case's next notification and enqueues it for each channel for which the applicant has an address. */
+    void add(CaseEntity file, NotifiedState state, Instant at, Optional<Instant> due) {
+        if (state.number() > 1) {
+            Jdbc.update(
+                    connection,
+                    "update CH_NOTICE set WATCH_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                    Optional.empty(),
+                    file.number(),
+                    state.number() - 1);
+        }
+        Jdbc.update(
+                connection,
+                "insert into CH_NOTICE (CASE_NUMBER_, NUMBER_, APPLICANT_, KIND_, STATUS_, AT_, PROMISED_AT_,"
+                        + " STATUTORY_AT_, PAUSED_AT_, DUE_AT_, WATCH_AT_) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                file.number(),
+                state.number(),
+                file.applicant(),
+                state.kind(),
+                state.status(),
+                at,
+                state.promised(),
+                state.statutory(),
+                state.paused(),
+                due,
+                due.filter(date -> state.status() != Status.SUPPLEMENT_ASKED)); // only the office's own deadlines are monitored
+        for (String channel : new ContactRepository(connection).channels(file.applicant())) {
+            new NotificationOutboxRepository(connection).enqueue(file.number(), state.number(), channel, at);
+        }
+    }
+
+    /**
+     * Returns the cases whose latest announced date has passed. The lower bound makes the index scan skip unmonitored
+     * rows.
+     */
+    List<String> findOverdueCases(Instant now, int limit) {
+        return Jdbc.query(
+                connection,
+                "select CASE_NUMBER_ from CH_NOTICE where WATCH_AT_ > 0 and WATCH_AT_ < ?"
+                        + " order by WATCH_AT_ fetch first ? rows only",
+                row -> row.getString(1),
+                now,
+                limit);
+    }
+
+    boolean isOverdue(String caseNumber, int number, Instant now) {
+        return Jdbc.query(
+                        connection,
+                        "select WATCH_AT_ from CH_NOTICE where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                        row -> Jdbc.instant(row, "WATCH_AT_"),
+                        caseNumber,
+                        number)
+                .getFirst()
+                .filter(now::isAfter)
+                .isPresent();
+    }
+
+    List<CaseNotification> findByApplicant(String applicant, int limit) {
+        return Jdbc.query(
+                connection,
+                SELECT + "n.APPLICANT_ = ? order by n.AT_ desc, n.CASE_NUMBER_ desc, n.NUMBER_ desc"
+                        + " fetch first ? rows only",
+                this::mapRow,
+                applicant,
+                limit);
+    }
+
+    CaseNotification get(String caseNumber, int number) {
+        return Jdbc.query(connection, SELECT + "n.CASE_NUMBER_ = ? and n.NUMBER_ = ?", this::mapRow, caseNumber, number)
+                .getFirst();
+    }
+
+    List<CaseNotification> findUnread(String applicant) {
+        return Jdbc.query(connection, SELECT + "n.APPLICANT_ = ? and n.READ_AT_ is null", this::mapRow, applicant);
+    }
+
+    int countUnread(String applicant) {
+        return Jdbc.query(
+                        connection,
+                        "select count(*) from CH_NOTICE where APPLICANT_ = ? and READ_AT_ is null",
+                        row -> row.getInt(1),
+                        applicant)
+                .getFirst();
+    }
+
+    void markRead(CaseNotification notification, Instant at) {
+        Jdbc.update(
+                connection,
+                "update CH_NOTICE set READ_AT_ = ? where CASE_NUMBER_ = ? and NUMBER_ = ?",
+                at,
+                notification.caseNumber(),
+                notification.number());
+    }
+
+    private CaseNotification mapRow(ResultSet row) throws SQLException {
+        String caseNumber = row.getString("CASE_NUMBER_");
+        int number = row.getInt("NUMBER_");
+        return new CaseNotification(
+                caseNumber,
+                number,
+                row.getString("DEFINITION_ID_"),
+                Kind.valueOf(row.getString("KIND_")),
+                Status.valueOf(row.getString("STATUS_")),
+                Instant.ofEpochMilli(row.getLong("AT_")),
+                Jdbc.instant(row, "DUE_AT_"),
+                Jdbc.instant(row, "READ_AT_").isPresent(),
+                new NotificationOutboxRepository(connection).deliveries(caseNumber, number));
+    }
+}

@@ -1,0 +1,2 @@
+/** Notifies applicants about their cases. */
+package org.chancery.engine.notification;

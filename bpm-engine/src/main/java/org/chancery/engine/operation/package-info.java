@@ -1,2 +1,0 @@
-/** Administration of running cases: incidents, variables, modification and migration. */
-package org.chancery.engine.operation;

@@ -1,0 +1,41 @@
+package org.chancery.engine.persistence;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.CityServices;
+
+/**
+ * A row of {@code CH_CASE}.
+ *
+ * @param rootId id of the root process instance; empty only while the case is starting
+ * @param applicant person id
+ * @param org the organisation that the applicant acted for
+ * @param idempotencyKey hash of the applicant and the caller's idempotency key
+ * @param contentHash hash of the submitted data, keyed with the caller's key
+ */
+public record CaseEntity(
+        String number,
+        String rootId,
+        String service,
+        String definitionId,
+        String title,
+        String applicant,
+        String org,
+        CaseService.Status status,
+        Instant startedAt,
+        Optional<Instant> endedAt,
+        Optional<Instant> promisedAt,
+        Optional<Instant> statutoryAt,
+        String idempotencyKey,
+        String contentHash) {
+
+    /** Returns whether the case was opened without an applicant. */
+    public boolean isExOfficio() {
+        return applicant.equals(CityServices.TWIN.personId());
+    }
+
+    public CaseService.Summary summary() {
+        return new CaseService.Summary(number, service, title, status, startedAt, endedAt, promisedAt, statutoryAt);
+    }
+}

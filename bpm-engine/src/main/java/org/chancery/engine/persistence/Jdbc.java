@@ -1,0 +1,86 @@
+package org.chancery.engine.persistence;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
+import org.chancery.engine.gate.CommitRejectedException;
+
+/**
+ * Runs SQL with positional parameters: strings, longs, {@link Instant} (as epoch milliseconds), bytes and empty
+ * optionals.
+ */
+public final class Jdbc {
+
+    /** Reads one row. */
+    @FunctionalInterface
+    public interface RowReader<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    private Jdbc() {}
+
+    public static int update(Connection connection, String sql, Object... values) {
+        try (PreparedStatement statement = prepare(connection, sql, values)) {
+            return statement.executeUpdate();
+        } catch (SQLException e) {
+            throw translate(e);
+        }
+    }
+
+    public static <T> List<T> query(Connection connection, String sql, RowReader<T> row, Object... values) {
+        try (PreparedStatement statement = prepare(connection, sql, values);
+                ResultSet resultSet = statement.executeQuery()) {
+            List<T> rows = new ArrayList<>();
+            while (resultSet.next()) {
+                rows.add(row.read(resultSet));
+            }
+            return rows;
+        } catch (SQLException e) {
+            throw translate(e);
+        }
+    }
+
+    /** Translates an SQL exception, preserving the commit gate's reason if the gate rejected the statement. */
+    public static EngineException translate(SQLException e) {
+        return CommitRejectedException.findReason(e)
+                .or(() -> DatabaseOutageClassifier.classify(e))
+                .orElseGet(() -> new EngineException.Failed(String.valueOf(e.getMessage()), e));
+    }
+
+    public static Optional<Instant> instant(ResultSet row, String column) throws SQLException {
+        long millis = row.getLong(column);
+        return row.wasNull() ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
+    }
+
+    private static PreparedStatement prepare(Connection connection, String sql, Object... values) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(sql);
+        try {
+            for (int i = 0; i < values.length; i++) {
+                bind(statement, i + 1, values[i] instanceof Optional<?> optional ? optional.orElse(null) : values[i]);
+            }
+            return statement;
+        } catch (SQLException e) {
+            statement.close();
+            throw e;
+        }
+    }
+
+    private static void bind(PreparedStatement statement, int position, Object value) throws SQLException {
+        switch (value) {
+            case null -> statement.setNull(position, Types.BIGINT); // only time columns are nullable
+            case Instant time -> statement.setLong(position, time.toEpochMilli());
+            case Long number -> statement.setLong(position, number);
+            case Integer number -> statement.setInt(position, number);
+            case byte[] bytes -> statement.setBytes(position, bytes);
+            default -> statement.setString(position, value.toString());
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package org.chancery.engine.persistence;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * The scope of one user's work, which they or their deputy perform.
+ *
+ * @param personId the user
+ * @param groups the candidate groups in scope
+ * @param services keys of the services in scope; empty for all
+ * @param jurisdictions the code prefixes in scope; empty for all. A case without a jurisdiction matches any prefix.
+ */
+public record WorkScope(String personId, Set<String> groups, Set<String> services, Set<String> jurisdictions) {
+
+    /** Returns whether the case's service and jurisdiction are in scope. */
+    public boolean covers(CaseEntity caseEntity, CaseRepository cases) {
+        return covers(caseEntity.service(), () -> cases.findJurisdiction(caseEntity.number()));
+    }
+
+    /** @param jurisdiction supplies the case's stored jurisdiction; see {@link CaseRepository} */
+    public boolean covers(String service, Supplier<Optional<String>> jurisdiction) {
+        if (!services.isEmpty() && !services.contains(service)) {
+            return false;
+        }
+        return jurisdictions.isEmpty()
+                || jurisdiction
+                        .get()
+                        .map(code -> jurisdictions.stream().anyMatch(code::startsWith))
+                        .orElse(true);
+    }
+
+    /**
+     * Returns the scope as an SQL condition.
+     *
+     * @param alias the alias of {@code CH_CASE} in the statement
+     * @param values receives the condition's parameters, in order
+     */
+    public String covers(String alias, List<Object> values) {
+        String condition = "1 = 1";
+        if (!services.isEmpty()) {
+            condition = alias + ".SERVICE_ in (" + String.join(", ", Collections.nCopies(services.size(), "?")) + ")";
+            values.addAll(services);
+        }
+        if (!jurisdictions.isEmpty()) {
+            condition += jurisdictions.stream()
+                    .map(code -> " or " + alias + ".JURISDICTION_ like ?")
+                    .collect(Collectors.joining("", " and (" + alias + ".JURISDICTION_ is null", ")"));
+            jurisdictions.forEach(code -> values.add(code + "%"));
+        }
+        return "(" + condition + ")";
+    }
+}

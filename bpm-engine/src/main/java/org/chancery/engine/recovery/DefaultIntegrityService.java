@@ -1,0 +1,169 @@
+package org.chancery.engine.recovery;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import javax.sql.DataSource;
+import org.chancery.engine.Actor;
+import org.chancery.engine.AuditReport;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.IntegrityService;
+import org.chancery.engine.StateHash;
+import org.chancery.engine.TimerSettings;
+import org.chancery.engine.cluster.RestorationService;
+import org.chancery.engine.cluster.StateHashExchange;
+import org.chancery.engine.gate.CommitGate;
+import org.chancery.ledger.Ledger;
+
+/** Exposes the integrity scan. Access to differences and row restoration is authorised here for all entry points. */
+public final class DefaultIntegrityService implements IntegrityService, AutoCloseable {
+
+    private final String node;
+    private final IntegrityScanner scanner;
+    private final Optional<StateHashExchange> peers;
+    private final Optional<StateSnapshotWriter> snapshots;
+    private final Optional<LeaderEligibilityMonitor> eligibility;
+    private final CommitGate gate;
+    private final RecoveryCoordinator recovery;
+    private final RestorationService restorations;
+
+    private DefaultIntegrityService(
+            String node,
+            IntegrityScanner scanner,
+            Optional<StateHashExchange> peers,
+            Optional<StateSnapshotWriter> snapshots,
+            Optional<LeaderEligibilityMonitor> eligibility,
+            CommitGate gate,
+            RecoveryCoordinator recovery,
+            RestorationService restorations) {
+        this.node = node;
+        this.scanner = scanner;
+        this.peers = peers;
+        this.snapshots = snapshots;
+        this.eligibility = eligibility;
+        this.gate = gate;
+        this.recovery = recovery;
+        this.restorations = restorations;
+    }
+
+    /**
+     * Starts scanning on a background thread.
+     *
+     * @param database the ungated database
+     * @param onSnapshot called when {@link #latestSnapshot()} changes; must not block
+     */
+    public static DefaultIntegrityService open(
+            EngineConfig config,
+            Ledger ledger,
+            DataSource database,
+            CommitGate gate,
+            RecoveryCoordinator recovery,
+            RestorationService restorations,
+            Runnable onSnapshot) {
+        TimerSettings timers = config.timers();
+        IntegrityScanner scanner = new IntegrityScanner(
+                ledger, database, gate, config.clock(), config.stateDirectory().map(LedgerStateStore::fileIn), timers.integrityScan());
+        Optional<StateHashExchange> peers = ledger.messaging()
+                .map(members -> new StateHashExchange(members, scanner::recentHashes, config.clock(), timers.stateComparison()));
+        Optional<PendingRestorationFile> note = config.stateDirectory().map(PendingRestorationFile::new);
+        Optional<StateSnapshotWriter> snapshots = createSnapshotWriter(config, ledger);
+        scanner.start(
+                () -> {
+                    note.ifPresent(pending -> pending.recordPending(restorations::recordByOperator));
+                    snapshots.ifPresent(StateSnapshotWriter::compareWithLedger);
+                    return peers.map(StateHashExchange::compareWithLeader).orElse(List.of());
+                },
+                state -> snapshots.ifPresent(writer -> state.snapshotEvery(config.snapshotInterval(), frozen -> {
+                    writer.submit(frozen);
+                    onSnapshot.run();
+                })));
+        Optional<LeaderEligibilityMonitor> eligibility = ledger.messaging()
+                .map(members -> LeaderEligibilityMonitor.start(
+                        members, recovery.candidacy(), () -> scanner.findings().count() > 0));
+        return new DefaultIntegrityService(config.nodeId(), scanner, peers, snapshots, eligibility, gate, recovery, restorations);
+    }
+
+    /** Snapshots are only for peers, since this node has its own ledger state. */
+    private static Optional<StateSnapshotWriter> createSnapshotWriter(EngineConfig config, Ledger ledger) {
+        return ledger.messaging()
+                .flatMap(members -> config.stateDirectory().map(stateDirectory -> {
+                    StateSnapshotDirectory directory = StateSnapshotDirectory.in(stateDirectory);
+                    new StateSnapshotTransfer(members, directory, ledger.disk()).registerHandler();
+                    return new StateSnapshotWriter(ledger, directory, config.clock());
+                }));
+    }
+
+    /** Returns the hash of this node's latest snapshot. */
+    public Optional<StateHash> latestSnapshot() {
+        return snapshots.flatMap(StateSnapshotWriter::latest);
+    }
+
+    @Override
+    public Status status() {
+        return new Status(
+                scanner.lastScan().map(IntegrityScanner.ScanSummary::ended),
+                scanner.lastScan().map(IntegrityScanner.ScanSummary::duration).orElse(Duration.ZERO),
+                scanner.lastScan().map(IntegrityScanner.ScanSummary::rows).orElse(0L),
+                scanner.findings().count(),
+                scanner.recentHashes().stream().reduce((older, newer) -> newer),
+                peerAgreement(),
+                scanner.timeSinceLastScan(),
+                scanner.isFailing());
+    }
+
+    private SortedMap<String, PeerComparison> peerAgreement() {
+        SortedMap<String, PeerComparison> nodes = peers.map(StateHashExchange::recentResults).orElseGet(TreeMap::new);
+        snapshots.map(StateSnapshotWriter::disagreements).ifPresent(nodes::putAll);
+        return nodes;
+    }
+
+    @Override
+    public List<AuditReport.Difference> differences(Actor actor) {
+        if (!actor.hasRole(Actor.Role.AUDITOR) && !actor.hasRole(Actor.Role.ADMINISTRATOR)) {
+            throw new EngineException.NotPermitted("audit.auditors-only", Map.of());
+        }
+        return scanner.findings().differences();
+    }
+
+    @Override
+    public Status check(Duration timeout) {
+        scanner.awaitScan(timeout);
+        return status();
+    }
+
+    @Override
+    public int restore(Actor actor, String reason) {
+        if (!actor.hasRole(Actor.Role.ADMINISTRATOR)) {
+            throw new EngineException.NotPermitted("integrity.administrators-only", Map.of());
+        }
+        recovery.divergence().ifPresent(stopped -> {
+            throw new EngineException.Diverged(stopped); // use the offline repair instead
+        });
+        List<DivergentRow> rows = scanner.findings().rows();
+        if (rows.isEmpty()) {
+            throw new EngineException.NotFound("difference", node);
+        }
+        scanner.prepareRestore(); // prepare first, so the gate is closed only while rows are written
+        restorations.recordByAdministrator(actor, DivergentRow.restoration(node, reason, rows));
+        int restored = recovery.runQuiesced(() -> {
+            try {
+                return scanner.restore(rows);
+            } finally {
+                gate.invalidateCaches(); // some rows may have been restored despite a failure
+            }
+        });
+        gate.notifyChanged();
+        return restored;
+    }
+
+    @Override
+    public void close() {
+        eligibility.ifPresent(LeaderEligibilityMonitor::close);
+        snapshots.ifPresent(StateSnapshotWriter::close); // close first, because it reads the scanner's state
+        scanner.close();
+    }
+}

@@ -1,0 +1,177 @@
+package org.chancery.engine.recovery;
+
+import org.chancery.engine.rowimage.SchemaModules;
+import com.zaxxer.hikari.HikariDataSource;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.chancery.engine.gate.CasePseudonymRegistry;
+import org.chancery.engine.gate.AppliedLeafSet;
+import org.chancery.engine.gate.LeafMarkerRepository;
+import org.chancery.engine.h2.H2ConnectionPool;
+import org.chancery.engine.rowimage.RowImage;
+import org.chancery.engine.rowimage.GatedSchema;
+import org.chancery.engine.rowimage.SchemaVersions;
+import org.chancery.engine.rowimage.SqlScript;
+import org.chancery.engine.rowimage.TableDefinition;
+import org.chancery.engine.register.RegisterRepository;
+
+/**
+ * Creates the schema: Operaton's scripts for the database product, then Chancery's tables. It bypasses the gate and
+ * runs at genesis and for every rebuild. The initial rows are recorded once, in the genesis record.
+ */
+public final class SchemaInstaller {
+
+    private static final List<String> PARTS = List.of(
+            "engine", "history", "identity", "case.engine", "case.history", "decision.engine", "decision.history");
+
+    private static final String OPERATON = "org/operaton/bpm/engine/db/create/";
+
+    /** Expected fingerprints, by the DDL of Chancery's tables. */
+    private static final Map<List<String>, byte[]> FINGERPRINTS = new ConcurrentHashMap<>();
+
+    /** The statements that create Operaton's tables in the first schema version, by database product. */
+    private static final Map<String, List<String>> OPERATON_STATEMENTS = new ConcurrentHashMap<>();
+
+    private final List<String> ownTables;
+
+    /** Installs the standard tables. */
+    public SchemaInstaller() {
+        this(List.of());
+    }
+
+    /** @param moreTables portable DDL for additional gated tables */
+    SchemaInstaller(List<String> moreTables) {
+        List<String> statements = new ArrayList<>(SchemaModules.statements(SchemaVersions.FIRST).orElseThrow());
+        statements.addAll(RegisterRepository.DDL);
+        statements.addAll(CasePseudonymRegistry.DDL);
+        statements.addAll(moreTables);
+        ownTables = List.copyOf(statements);
+    }
+
+    /** Returns whether the schema is complete. The marker tables are created last. */
+    static boolean exists(Connection connection) throws SQLException {
+        return hasTable(connection, "CH_LEAF_CASE");
+    }
+
+    static boolean hasTable(Connection connection, String table) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement("select count(*) from information_schema.tables"
+                        + " where table_schema = current_schema and upper(table_name) = '" + table + "'");
+                ResultSet row = query.executeQuery()) {
+            return row.next() && row.getLong(1) == 1;
+        }
+    }
+
+    /** Creates every table in an empty database. */
+    public void create(Connection connection) throws SQLException {
+        create(connection, SchemaVersions.BUNDLED.latest());
+    }
+
+    /** Creates the schema only up to the given version, as an older release would. */
+    void create(Connection connection, int version) throws SQLException {
+        String product = connection.getMetaData().getDatabaseProductName().toLowerCase(Locale.ROOT);
+        String name = product.equals("postgresql") ? "postgres" : "h2";
+        try (Statement statement = connection.createStatement()) {
+            if (name.equals("postgres")) {
+                statement.execute("set local synchronous_commit = on"); // replay cannot recreate tables
+            }
+            for (String sql : OPERATON_STATEMENTS.computeIfAbsent(name, SchemaInstaller::operatonStatements)) {
+                statement.execute(sql);
+            }
+            for (String sql : ownTables) {
+                statement.execute(sql);
+            }
+            for (String sql : LeafMarkerRepository.DDL) {
+                statement.execute(sql);
+            }
+        }
+        SchemaMigrator.migrate(connection, version);
+    }
+
+    /**
+     * Row images identify tables and columns by number, so a node with a different schema would write records that no
+     * other node can read.
+     */
+    void requireExpectedSchema(Connection connection) throws SQLException {
+        if (!FINGERPRINTS.containsKey(ownTables)) {
+            try (HikariDataSource scratch = H2ConnectionPool.inMemory();
+                    Connection fresh = scratch.getConnection()) {
+                create(fresh);
+                FINGERPRINTS.put(ownTables, GatedSchema.load(fresh).fingerprint());
+            }
+        }
+        if (!Arrays.equals(FINGERPRINTS.get(ownTables), GatedSchema.load(connection).fingerprint())) {
+            throw new SQLException("its tables do not match this version of Chancery; use an empty"
+                    + " database, which is rebuilt from the ledger");
+        }
+    }
+
+    /** Returns every row as an insert image. */
+    static List<RowImage> readAllRows(Connection connection, GatedSchema schema) throws SQLException {
+        List<RowImage> images = new ArrayList<>();
+        for (TableDefinition table : schema.tables()) {
+            TableScanner.read(
+                    connection,
+                    table,
+                    (key, row) ->
+                            images.add(new RowImage(table, RowImage.Change.INSERT, key, table.columnIndexes(), row)));
+        }
+        return images;
+    }
+
+    /** Loads the applied leaves. A database without the first leaf is incomplete, and is cleared. */
+    static AppliedLeafSet loadAppliedOrClear(Connection connection, GatedSchema schema) throws SQLException {
+        AppliedLeafSet applied = AppliedLeafSet.load(connection);
+        if (applied.contains(0)) {
+            return applied;
+        }
+        clear(connection, schema);
+        return new AppliedLeafSet();
+    }
+
+    /** Removes every row, so that the genesis record can be applied. */
+    static void clear(Connection connection, GatedSchema schema) throws SQLException {
+        try (ForeignKeySuspension suspension = ForeignKeySuspension.suspend(connection)) {
+            deleteAllRows(connection, schema);
+            suspension.restore();
+            connection.commit();
+        }
+    }
+
+    /** Deletes all rows in the current transaction. Foreign keys must be suspended. */
+    static void deleteAllRows(Connection connection, GatedSchema schema) throws SQLException {
+        List<String> tables =
+                new ArrayList<>(schema.tables().stream().map(TableDefinition::name).toList());
+        tables.add("CH_LEAF");
+        tables.add("CH_LEAF_CASE");
+        try (Statement statement = connection.createStatement()) {
+            if (ForeignKeySuspension.isTransactional(
+                    connection)) { // PostgreSQL's truncate is fast at any size, and transactional
+                statement.execute("truncate " + String.join(", ", tables));
+                return;
+            }
+            for (String table : tables) {
+                statement.executeUpdate("delete from " + table);
+            }
+        }
+    }
+
+    private static List<String> operatonStatements(String product) {
+        return SchemaVersions.BUNDLED.toBaseline(PARTS.stream()
+                .flatMap(part -> readScript(OPERATON + "activiti." + product + ".create." + part + ".sql").stream())
+                .toList());
+    }
+
+    /** Returns the statements of a script; empty if it does not exist. */
+    private static List<String> readScript(String path) {
+        return SqlScript.read(path).orElse(List.of());
+    }
+}

@@ -1,0 +1,46 @@
+package org.chancery.engine.recovery;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Timestamp;
+import java.time.Instant;
+import javax.sql.DataSource;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.NodeWorkload;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
+
+/** Counts a node's pending work. It bypasses the gate, so it also works while the gate is closed. */
+public final class WorkloadQuery {
+
+    /** A case is a root process instance. */
+    private static final String COUNT = """
+            select (select count(*) from ACT_RU_EXECUTION
+                     where PARENT_ID_ is null and SUPER_EXEC_ is null),
+                   (select count(*) from ACT_RU_JOB
+                     where RETRIES_ > 0 and SUSPENSION_STATE_ = 1 and (DUEDATE_ is null or DUEDATE_ <= ?)),
+                   (select count(*) from ACT_RU_INCIDENT)""";
+
+    private WorkloadQuery() {}
+
+    /**
+     * @param database the ungated database
+     * @throws EngineException if the database is unavailable
+     */
+    public static NodeWorkload count(Instant now, DataSource database) {
+        try (Connection connection = database.getConnection();
+                PreparedStatement query = connection.prepareStatement(COUNT)) {
+            query.setTimestamp(1, Timestamp.from(now));
+            try (ResultSet row = query.executeQuery()) {
+                row.next();
+                return new NodeWorkload(row.getLong(1), row.getLong(2), row.getLong(3));
+            } finally {
+                connection.rollback();
+            }
+        } catch (SQLException e) {
+            throw DatabaseOutageClassifier.classify(e)
+                    .orElseGet(() -> new EngineException.Failed("the workload could not be counted", e));
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package org.chancery.engine.release;
+
+import static org.chancery.engine.release.ReleasePreconditions.requireNone;
+import static org.chancery.engine.release.ReleasePreconditions.blockUnless;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.ModelCheckService;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.DraftService.Draft;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.ReleaseService;
+import org.chancery.engine.ReleaseService.DeniedAttempt;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.Proof;
+import org.chancery.engine.ReleaseService.BundledService;
+import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.LoginService.AuthMethod;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ProcessAdminService;
+import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.StatisticsService.Period;
+import org.chancery.engine.draft.WorkbenchPermissions;
+import org.chancery.engine.draft.DraftRepository;
+import org.chancery.engine.draft.DraftRevisionRepository;
+import org.chancery.engine.release.ReleaseRepository.StoredRelease;
+import org.chancery.engine.admin.TransitionalRule;
+
+/** Implements the release service. */
+public final class DefaultReleaseService implements ReleaseService {
+
+    private final ScheduledDeployer deployer;
+    private final ReleasePreconditions preconditions;
+    private final DeniedDeploymentLog deniedAttempts;
+    private final BundledServiceDeployer bundled;
+    private final VersionPeriodReader periods;
+    private final ModelCheckService checks;
+    private final ScenarioService scenarios;
+    private final UnaryOperator<String> reasonValidator;
+
+    /** @param reasonValidator validates and normalises text for the public ledger */
+    public DefaultReleaseService(
+            ScheduledDeployer deployer, ModelCheckService checks, ScenarioService scenarios, UnaryOperator<String> reasonValidator) {
+        this.deployer = deployer;
+        this.preconditions = deployer.preconditions();
+        this.deniedAttempts = deployer.deniedAttempts();
+        this.bundled = deployer.bundled();
+        this.periods = deployer.periods();
+        this.checks = checks;
+        this.scenarios = scenarios;
+        this.reasonValidator = reasonValidator;
+    }
+
+    @Override
+    public String propose(Actor actor, Terms requested, Evidence evidence) {
+        WorkbenchPermissions.requireWriteAccess(actor);
+        Terms terms = new Terms(
+                reasonValidator.apply(requested.ground()), requested.effective(), requested.rule(), requested.cutOver(), requested.renamed());
+        ModelFiles files = requireValidFiles(actor, evidence.revision());
+        return deployer.execute(actor, tx -> {
+            Draft draft = new DraftRepository(tx.connection())
+                    .lockOpen(evidence.revision().draft());
+            requireNone(preconditions.checkProposal(tx.repository(), evidence, scenarios).stream()
+                    .findFirst());
+            preconditions.dates().validate(terms, tx.now());
+            requireNone(preconditions.checkMigrationPolicy(tx.repository(), evidence.revision(), terms, tx.now()));
+            tx.repository().insert(tx.recordId(), draft.service(), terms, evidence);
+            Optional<ModelFiles> base = draft.base().map(preconditions.models()::files);
+            tx.recordStep(tx.recordId(), draft.service(), State.PROPOSED, "", ReleaseTransitions.proposal(terms, evidence, base, files));
+        });
+    }
+
+    /** Validates the files again, because the leader's rules are the ones that apply at deployment. */
+    private ModelFiles requireValidFiles(Actor actor, ModelRevisionRef.DraftRevision revision) {
+        ModelFiles files = read(actor, repository -> new DraftRevisionRepository(repository.connection()).files(revision));
+        int errors = checks.check(actor, files).errors().size();
+        if (errors > 0) {
+            throw new EngineException.NotPermitted("enactment.errors", Map.of("count", errors));
+        }
+        return files;
+    }
+
+    @Override
+    public void approve(Actor actor, String id) {
+        WorkbenchPermissions.requireWriteAccess(actor);
+        requireNone(approvalBlocker(actor, id));
+        requireValidFiles(
+                actor,
+                read(actor, repository -> repository.get(id)).release().evidence().revision());
+        deployer.execute(actor, tx -> {
+            Release proposed = tx.repository().get(id).release();
+            new DraftRepository(tx.connection()).lockOpen(proposed.draft());
+            requireNone(preconditions.checkApproval(tx.repository(), actor, proposed, tx.now()));
+            Instant due = preconditions.dates().effectiveAt(proposed.terms(), tx.now());
+            Optional<Instant> migration = preconditions.dates().migrationAt(proposed.terms(), tx.now());
+            tx.repository().setDates(id, due, migration);
+            tx.recordStep(id, proposed.service(), State.APPROVED, "", ReleaseTransitions.approval(proposed, due, migration));
+            tx.setDraftState(proposed, DraftService.State.ENACTED);
+            if (proposed.terms().effective().isEmpty()) {
+                deployer.deploy(tx, proposed, due);
+            }
+        });
+    }
+
+    @Override
+    public void sendBack(Actor actor, String id, String reason) {
+        update(actor, id, State.PROPOSED, (tx, stored) -> {
+            requireNone(ReleasePreconditions.checkIndependentApprover(tx.connection(), actor, stored.release()));
+            tx.recordStep(stored.release(), State.RETURNED, reasonValidator.apply(reason));
+        });
+    }
+
+    @Override
+    public void withdraw(Actor actor, String id) {
+        update(actor, id, State.PROPOSED, (tx, stored) -> {
+            Release proposed = stored.release();
+            String editor =
+                    new DraftRepository(tx.connection()).get(proposed.draft()).editor();
+            requireNone(blockUnless(List.of(proposed.proposer(), editor).contains(actor.personId()), "enactment.not-yours"));
+            tx.recordStep(proposed, State.WITHDRAWN, "");
+        });
+    }
+
+    @Override
+    public void revoke(Actor actor, String id, String reason) {
+        update(actor, id, State.APPROVED, (tx, stored) -> {
+            requireNone(blockUnless(stored.due().orElseThrow().isAfter(tx.now()), "enactment.date-come"));
+            tx.recordStep(stored.release(), State.REVOKED, reasonValidator.apply(reason));
+            tx.setDraftState(stored.release(), DraftService.State.OPEN);
+        });
+    }
+
+    private void update(Actor actor, String id, State from, BiConsumer<ReleaseTransaction, StoredRelease> change) {
+        WorkbenchPermissions.requireWriteAccess(actor);
+        deployer.execute(actor, tx -> {
+            StoredRelease stored = tx.repository().get(id);
+            requireNone(ReleasePreconditions.checkState(stored.release(), from));
+            change.accept(tx, stored);
+        });
+    }
+
+    @Override
+    public List<Blocker> proposalBlockers(Actor actor, Evidence evidence) {
+        return read(actor, repository -> preconditions.checkProposal(repository, evidence, scenarios));
+    }
+
+    @Override
+    public Optional<Blocker> approvalBlocker(Actor actor, String id) {
+        return read(
+                actor,
+                repository -> blockUnless(
+                                actor.hasRole(Actor.Role.ANALYST) || actor.hasRole(Actor.Role.ADMINISTRATOR),
+                                "workbench.analysts-only")
+                        .or(() -> preconditions.checkApproval(
+                                repository, actor, repository.get(id).release(), deployer.now())));
+    }
+
+    @Override
+    public List<Mapping> mappings(Actor actor, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed) {
+        return read(actor, repository -> preconditions.mappings(repository.connection(), revision, renamed));
+    }
+
+    @Override
+    public List<Release> listByDraft(Actor actor, String draft) {
+        return read(actor, repository -> repository.findByDraft(draft)).reversed().stream()
+                .map(StoredRelease::release)
+                .toList();
+    }
+
+    @Override
+    public List<Release> pending(Actor actor) {
+        return read(
+                actor,
+                repository -> Stream.of(State.FAILED, State.PROPOSED, State.APPROVED)
+                        .flatMap(state -> repository.findByState(state).stream())
+                        .map(StoredRelease::release)
+                        .filter(release -> release.state() != State.FAILED || isUnresolved(repository, release))
+                        .sorted(Comparator.comparing(
+                                release -> release.steps().getFirst().at()))
+                        .toList());
+    }
+
+    private static boolean isUnresolved(ReleaseRepository repository, Release failed) {
+        return new DraftRepository(repository.connection()).get(failed.draft()).state() == DraftService.State.OPEN
+                && repository.findByDraft(failed.draft()).getLast().release().id().equals(failed.id());
+    }
+
+    @Override
+    public Progress progress(Actor actor, String id) {
+        WorkbenchPermissions.requireReadAccess(actor);
+        List<ProcessAdminService.Batch> parts = preconditions.shard().replicas().all().stream()
+                .flatMap(replica -> replica.read(rows -> TransitionalRule.batches(rows, id)).stream())
+                .toList();
+        return new Progress(
+                parts.stream().map(ProcessAdminService.Batch::id).distinct().toList(),
+                parts.stream().mapToLong(ProcessAdminService.Batch::total).sum(),
+                parts.stream().mapToLong(ProcessAdminService.Batch::done).sum(),
+                parts.stream().mapToLong(ProcessAdminService.Batch::failed).sum());
+    }
+
+    @Override
+    public List<BundledService> skippedBundles(Actor actor) {
+        return read(actor, bundled::skipped);
+    }
+
+    @Override
+    public List<Period> periods(String service) {
+        return deployer.read(repository -> periods.list(repository, service));
+    }
+
+    @Override
+    public Optional<Proof> proveActiveVersion(String service, Instant at) {
+        if (at.isAfter(deployer.now())) {
+            return Optional.empty();
+        }
+        return deployer.read(repository -> periods.findAt(repository, service, at)).map(periods::prove);
+    }
+
+    @Override
+    public void recordDeniedAttempt(Actor actor, EntryPoint entryPoint) {
+        deniedAttempts.record(actor, entryPoint);
+    }
+
+    @Override
+    public List<DeniedAttempt> deniedAttempts(Actor actor) {
+        return deniedAttempts.latest(actor);
+    }
+
+    private <T> T read(Actor actor, Function<ReleaseRepository, T> query) {
+        WorkbenchPermissions.requireReadAccess(actor);
+        return deployer.read(query);
+    }
+}

@@ -1,0 +1,178 @@
+package org.chancery.engine.release;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.DraftService.Draft;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.MigrationPolicy;
+import org.chancery.engine.ReleaseService.State;
+import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.draft.DraftRepository;
+import org.chancery.engine.draft.DraftRevisionRepository;
+import org.chancery.engine.release.ReleaseRepository.StoredRelease;
+import org.chancery.engine.model.DefaultModelService;
+import org.chancery.engine.model.ProcessStructure;
+import org.chancery.engine.model.DeploymentHistory;
+import org.chancery.engine.admin.TransitionalRule;
+import org.chancery.engine.shard.ShardContext;
+
+/** Checks the preconditions for proposing, approving and deploying a release. Must be used in a transaction. */
+record ReleasePreconditions(DefaultModelService models, DeploymentHistory history, ShardContext shard, ReleaseDates dates) {
+
+    /** Maximum total length of a mapping's ids. A batch can store twice as much. */
+    private static final int MAX_MAPPING_LENGTH = 10_000;
+
+    static void requireNone(Optional<Blocker> blocker) {
+        blocker.ifPresent(found -> {
+            throw new NotPermitted(found.code(), found.details());
+        });
+    }
+
+    List<Blocker> checkProposal(ReleaseRepository repository, Evidence evidence, ScenarioService scenarios) {
+        Draft draft = new DraftRepository(repository.connection()).get(evidence.revision().draft());
+        ModelFiles files = new DraftRevisionRepository(repository.connection()).files(evidence.revision());
+        List<Blocker> found = new ArrayList<>();
+        checkDraft(draft, evidence).ifPresent(found::add);
+        if (!files.hash().equals(evidence.files())) {
+            found.add(blocker("enactment.other-files"));
+        }
+        Stream.of(State.PROPOSED, State.APPROVED)
+                .flatMap(state -> repository.findByServiceAndState(draft.service(), state).stream())
+                .forEach(other -> found.add(new Blocker(
+                        "enactment.pending", Map.of("title", other.release().title()))));
+        if (evidence.errors() > 0) {
+            found.add(new Blocker("enactment.errors", Map.of("count", evidence.errors())));
+        } else {
+            checkFiles(repository.connection(), draft.service(), draft.base(), files).ifPresent(found::add);
+        }
+        Set<String> notPassed = new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        notPassed.removeAll(scenarios.sharedFiles(files));
+        notPassed.removeIf(file -> evidence.scenarios().getOrDefault(file, false));
+        if (!notPassed.isEmpty() && evidence.errors() == 0) {
+            found.add(new Blocker("enactment.scenarios", Map.of("count", notPassed.size())));
+        }
+        if (draft.base().map(models::files).map(ModelFiles::hash).equals(Optional.of(files.hash()))) {
+            found.add(blocker("enactment.unchanged"));
+        }
+        return found;
+    }
+
+    Optional<Blocker> checkApproval(ReleaseRepository repository, Actor actor, Release proposed, Instant now) {
+        Connection connection = repository.connection();
+        Evidence evidence = proposed.evidence();
+        return checkState(proposed, State.PROPOSED)
+                .or(() -> checkIndependentApprover(connection, actor, proposed))
+                .or(() -> checkDraft(new DraftRepository(connection).get(proposed.draft()), evidence))
+                .or(() -> blockUnless(!dates.havePassed(proposed.terms(), now), "enactment.date-passed"))
+                .or(() -> checkFiles(
+                        connection,
+                        proposed.service(),
+                        proposed.base(),
+                        new DraftRevisionRepository(connection).files(evidence.revision())))
+                .or(() -> checkMigrationPolicy(repository, evidence.revision(), proposed.terms(), now));
+    }
+
+    static Optional<Blocker> checkState(Release release, State expected) {
+        return blockUnless(release.state() == expected, "enactment.decided");
+    }
+
+    /**
+     * Excludes the proposer and the author of any revision, even later ones. A user has one id for all sign-in methods
+     * (ADR 0034).
+     */
+    static Optional<Blocker> checkIndependentApprover(Connection connection, Actor actor, Release proposed) {
+        boolean author = new DraftRevisionRepository(connection)
+                .findAll(proposed.draft()).stream().anyMatch(saved -> saved.by().equals(actor.personId()));
+        return blockUnless(!author && !proposed.proposer().equals(actor.personId()), "enactment.same-person");
+    }
+
+    private static Optional<Blocker> checkDraft(Draft draft, Evidence evidence) {
+        return blockUnless(draft.state() == DraftService.State.OPEN, "enactment.draft-closed")
+                .or(() -> blockUnless(draft.latestRevision().equals(evidence.revision()), "enactment.draft-changed"));
+    }
+
+    /** Checks that the files replace their base version and nothing else. */
+    Optional<Blocker> checkFiles(
+            Connection connection, String service, Optional<ModelRevisionRef.DeployedVersion> base, ModelFiles files) {
+        return blockUnless(DeploymentHistory.findLatest(connection, service).equals(base), "enactment.base-replaced")
+                .or(() -> blockUnless(DeploymentHistory.processKeys(files).contains(service), "enactment.no-process"))
+                .or(() -> history.findConflictingKeys(connection, base, files).stream()
+                        .findFirst()
+                        .map(key -> new Blocker("enactment.foreign", Map.of("key", key))));
+    }
+
+    /**
+     * Checks the migration policy. Cases move on before a cut-over, so any that cannot be migrated then are listed and
+     * skipped.
+     */
+    Optional<Blocker> checkMigrationPolicy(ReleaseRepository repository, ModelRevisionRef.DraftRevision revision, Terms terms, Instant now) {
+        Draft draft = new DraftRepository(repository.connection()).get(revision.draft());
+        if (terms.rule() == MigrationPolicy.KEEP) {
+            return blockUnless(terms.renamed().isEmpty(), "enactment.mapping-unused");
+        }
+        Instant migration = dates.migrationAt(terms, now).orElseThrow();
+        boolean overtakes = repository.findByServiceAndState(draft.service(), State.IN_FORCE).stream()
+                .map(StoredRelease::migration)
+                .flatMap(Optional::stream)
+                .anyMatch(earlier -> earlier.isAfter(now) && !earlier.isBefore(migration));
+        return blockUnless(draft.base().isPresent(), "enactment.no-cases")
+                .or(() -> blockUnless(!overtakes, "enactment.cut-over-pending"))
+                .or(() -> blockUnless(terms.renamed().toString().length() < MAX_MAPPING_LENGTH, "enactment.mapping-long"))
+                .or(() -> mappings(repository.connection(), revision, terms.renamed()).stream()
+                        .filter(mapping -> terms.rule() == MigrationPolicy.MIGRATE && mapping.cases() > 0)
+                        .filter(mapping -> mapping.obstacle().isPresent())
+                        .findFirst()
+                        .map(mapping -> new Blocker("enactment.mapping", Map.of("element", mapping.element()))));
+    }
+
+    List<Mapping> mappings(Connection connection, ModelRevisionRef.DraftRevision revision, Map<String, String> renamed) {
+        Draft draft = new DraftRepository(connection).get(revision.draft());
+        ModelFiles files = new DraftRevisionRepository(connection).files(revision);
+        return draft.base()
+                .map(base -> TransitionalRule.mappings(
+                        structureOf(models.files(base), base.service()),
+                        structureOf(files, base.service()),
+                        renamed,
+                        activeCasesByElement(connection, base)))
+                .orElse(List.of());
+    }
+
+    private static ProcessStructure structureOf(ModelFiles files, String service) {
+        return ProcessStructure.of(files, service).orElseThrow(() -> new NotPermitted("enactment.no-process", Map.of()));
+    }
+
+    private Map<String, Long> activeCasesByElement(Connection main, ModelRevisionRef.DeployedVersion version) {
+        Map<String, Long> all = new TreeMap<>(TransitionalRule.countCasesByElement(main, version));
+        shard.replicas().all().stream()
+                .filter(replica -> !replica.name().equals(ShardRegistry.MAIN))
+                .map(replica -> replica.read(rows -> TransitionalRule.countCasesByElement(rows, version)))
+                .forEach(part -> part.forEach((element, cases) -> all.merge(element, cases, Long::sum)));
+        return all;
+    }
+
+    static Optional<Blocker> blockUnless(boolean satisfied, String code) {
+        return satisfied ? Optional.empty() : Optional.of(blocker(code));
+    }
+
+    private static Blocker blocker(String code) {
+        return new Blocker(code, Map.of());
+    }
+}

@@ -1,0 +1,89 @@
+package org.chancery.engine.release;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.State;
+import org.chancery.engine.RecordId;
+import org.chancery.engine.persistence.CaseEventRecorder;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.draft.DraftRepository;
+import org.chancery.engine.gate.BusinessTransition;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.identity.ActorContext;
+import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.Ledger;
+
+/**
+ * A transaction on behalf of a user, whose record id is known in advance.
+ *
+ * @param recordId that id
+ */
+record ReleaseTransaction(Connection connection, Ledger ledger, Actor actor, Instant now, String recordId) {
+
+    /** @return the record's id */
+    static String run(TransactionRunner transactions, Ledger ledger, InstantSource clock, Actor actor, Consumer<ReleaseTransaction> work) {
+        UUID record = CommandIdContext.next().orElseGet(UUID::randomUUID);
+        String id = RecordId.format(record);
+        return CommandIdContext.runWith(
+                record,
+                () -> ActorContext.runAs(
+                        actor,
+                        () -> transactions.run(connection -> {
+                            Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+                            work.accept(new ReleaseTransaction(connection, ledger, actor, now, id));
+                            return id;
+                        })));
+    }
+
+    static Role role(Actor actor) {
+        return actor.hasRole(Role.ADMINISTRATOR) ? Role.ADMINISTRATOR : Role.ANALYST;
+    }
+
+    static Optional<Long> findLeaf(Ledger ledger, String record) {
+        return ledger.find(RecordId.parse(record)).map(AppendResult::index);
+    }
+
+    ReleaseRepository repository() {
+        return new ReleaseRepository(connection, ledger);
+    }
+
+    /**
+     * Moves a release to a state and records the transition.
+     *
+     * @param extraMembers additional members of the transition
+     */
+    void recordStep(String release, String service, State state, String reason, Map<String, ?> extraMembers) {
+        repository().insertStep(release, state, actor, now, reason, recordId);
+        BusinessTransition transition = new BusinessTransition(transitionType(state), now)
+                .with("enactment", release)
+                .with("service", service)
+                .with("role", role(actor).name())
+                .with("reason", reason.isEmpty() ? null : reason);
+        extraMembers.forEach(transition::with);
+        CaseEventRecorder.annotate(connection, transition);
+    }
+
+    void recordStep(Release release, State state, String reason) {
+        recordStep(release.id(), release.service(), state, reason, Map.of());
+    }
+
+    void setDraftState(Release release, DraftService.State state) {
+        new DraftRepository(connection).setState(release.draft(), state, now);
+    }
+
+    /** Returns the transition type for a state, e.g. {@code enactment-in-force}. */
+    static String transitionType(State state) {
+        return "enactment-" + state.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

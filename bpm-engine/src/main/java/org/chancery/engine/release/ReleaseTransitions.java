@@ -1,0 +1,106 @@
+package org.chancery.engine.release;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.BacktestService;
+import org.chancery.engine.ModelDiffService.Severity;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.Evidence;
+import org.chancery.engine.ReleaseService.State;
+import org.chancery.engine.ReleaseService.Step;
+import org.chancery.engine.ReleaseService.Terms;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.ledger.Ledger;
+
+/** Builds and reads the public content of release records. */
+final class ReleaseTransitions {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private ReleaseTransitions() {}
+
+    static Map<String, Object> proposal(Terms terms, Evidence evidence, Optional<ModelFiles> base, ModelFiles files) {
+        Map<String, Object> members = new TreeMap<>();
+        members.put("draft", evidence.revision().draft());
+        members.put("revision", evidence.revision().revision());
+        members.put("files", evidence.files());
+        base.ifPresent(replaced -> members.put("replaces", replaced.hash()));
+        members.put("ground", terms.ground());
+        terms.effective().ifPresent(day -> members.put("day", day.toString()));
+        members.put("rule", terms.rule().name());
+        terms.cutOver().ifPresent(day -> members.put("cutOver", day.toString()));
+        members.put("renamed", terms.renamed());
+        members.put("warnings", evidence.warnings());
+        members.put("changes", Stream.of(Severity.values()).collect(Collectors.toMap(Severity::name, evidence::changes)));
+        members.put("scenarios", Map.of("passed", evidence.scenarios().size(), "files", scenariosHash(files)));
+        evidence.backtest().ifPresent(backtest -> members.put("backtest", backtestStatistics(backtest)));
+        return members;
+    }
+
+    /** Hashes the scenario files in the way that {@link ModelFiles#hash()} hashes the others. */
+    private static String scenariosHash(ModelFiles files) {
+        return ModelFiles.hash(files.filterBySuffix(ModelFiles.SCENARIO).entrySet().stream()
+                .map(file -> ModelFiles.hash(file.getValue()) + "  " + file.getKey() + "\n")
+                .collect(Collectors.joining()));
+    }
+
+    private static Map<String, Integer> backtestStatistics(BacktestService.Summary backtest) {
+        return Map.of(
+                "cases", backtest.cases(),
+                "changed", backtest.changed(),
+                "better", backtest.better(),
+                "worse", backtest.worse(),
+                "undecided", backtest.undecided());
+    }
+
+    static Map<String, Object> approval(Release proposed, Instant due, Optional<Instant> migration) {
+        Map<String, Object> members = new TreeMap<>(activation(proposed.evidence().files(), due));
+        migration.ifPresent(at -> members.put("migration", at.toString()));
+        return members;
+    }
+
+    /** @param files the hash of the files */
+    static Map<String, Object> activation(String files, Instant due) {
+        return Map.of("files", files, "effective", due.toString());
+    }
+
+    /** Returns whether the ledger, not just a row, shows that these files were approved for this time. */
+    static boolean isApproved(Ledger ledger, Release release, ModelFiles files, Instant due) {
+        return findTransitions(ledger, release, State.APPROVED)
+                .anyMatch(members -> members.path("files").asText().equals(files.hash())
+                        && members.path("effective").asText().equals(due.toString()));
+    }
+
+    /** Returns whether the ledger shows that a migration was approved for this time and mapping. */
+    static boolean isMigrationApproved(Ledger ledger, Release release, Instant migration) {
+        JsonNode renamed = JSON.valueToTree(release.terms().renamed());
+        return findTransitions(ledger, release, State.APPROVED)
+                        .anyMatch(members -> members.path("migration").asText().equals(migration.toString()))
+                && findTransitions(ledger, release, State.PROPOSED)
+                        .map(members -> members.path("renamed"))
+                        .anyMatch(members -> members.isEmpty() ? renamed.isEmpty() : members.equals(renamed));
+    }
+
+    private static Stream<JsonNode> findTransitions(Ledger ledger, Release release, State state) {
+        return release.step(state).flatMap(Step::leaf).stream()
+                .flatMap(leaf -> readRecord(ledger, leaf).path("transitions").valueStream())
+                .filter(members -> members.path("type").asText().equals(ReleaseTransaction.transitionType(state))
+                        && members.path("enactment").asText().equals(release.id()));
+    }
+
+    private static JsonNode readRecord(Ledger ledger, long leaf) {
+        try {
+            return JSON.readTree(ledger.leaf(leaf).publicPart());
+        } catch (IOException e) {
+            throw new EngineException.Failed("leaf " + leaf + " is not a record", e);
+        }
+    }
+}

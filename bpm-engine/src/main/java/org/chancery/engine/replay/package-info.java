@@ -1,2 +1,0 @@
-/** Keeps a database in sync with the ledger: genesis, catch-up, rebuild and integrity checks (I3). */
-package org.chancery.engine.replay;

@@ -1,0 +1,66 @@
+package org.chancery.engine.rest;
+
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.ext.ExceptionMapper;
+import java.util.Locale;
+import java.util.Optional;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.gate.DatabaseOutageClassifier;
+import org.chancery.engine.gate.RedactedException;
+import org.operaton.bpm.engine.OptimisticLockingException;
+import org.operaton.bpm.engine.rest.exception.ExceptionHandlerHelper;
+
+/**
+ * Maps exceptions from Operaton's resources to responses. Chancery's exceptions, however deeply wrapped, use Chancery's
+ * messages. Other client errors use Operaton's, and server errors get a generic message.
+ */
+public final class RestExceptionMapper implements ExceptionMapper<Throwable> {
+
+    @Context
+    private HttpHeaders headers;
+
+    @Override
+    public Response toResponse(Throwable thrown) {
+        return findEngineException(thrown)
+                .map(error -> build(RestErrorResponse.of(error, locale())))
+                .orElseGet(() -> toOperatonResponse(thrown));
+    }
+
+    /** Omits the message of a server error, because database errors quote statements and values. */
+    private Response toOperatonResponse(Throwable thrown) {
+        Response standard = ExceptionHandlerHelper.getInstance().getResponse(thrown);
+        return standard.getStatus() < 500
+                ? standard
+                : build(RestErrorResponse.of(new EngineException.Failed("REST", thrown), locale()));
+    }
+
+    static Optional<EngineException> findEngineException(Throwable thrown) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof EngineException error) {
+                return Optional.of(error);
+            }
+            if (cause instanceof OptimisticLockingException) {
+                return Optional.of(new EngineException.NotCurrent(cause));
+            }
+            if (cause instanceof RedactedException) {
+                return Optional.of(EngineException.Failed.ofServiceTask(cause));
+            }
+        }
+        return DatabaseOutageClassifier.classify(thrown);
+    }
+
+    private Locale locale() {
+        return headers.getAcceptableLanguages().stream().findFirst().orElse(Locale.ENGLISH);
+    }
+
+    private static Response build(RestErrorResponse errorResponse) {
+        Response.ResponseBuilder response = Response.status(errorResponse.status())
+                .type(MediaType.APPLICATION_JSON_TYPE)
+                .entity(errorResponse.body());
+        errorResponse.retryAfter().ifPresent(seconds -> response.header("Retry-After", seconds));
+        return response.build();
+    }
+}

@@ -1,0 +1,201 @@
+package org.chancery.engine.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CityCaseService;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.identity.TaskAssignment;
+import org.chancery.engine.model.DeploymentResourceCache;
+import org.chancery.engine.model.ProcessMetadata;
+import org.chancery.engine.task.WorkerPermissions;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.externaltask.ExternalTask;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+
+/**
+ * Restricts requests from external workers. A worker may use only its own organisation's topics
+ * ({@link TaskAssignment#actsFor}), under its own account. It may set only the variables in the task's
+ * {@code workerResults} property and throw only declared errors. Free text is dropped, because it may quote personal
+ * data and would be stored permanently.
+ *
+ * <p>Messages and signals follow the naming rule for topics, and can neither set nor return variables.
+ */
+final class WorkerRequestSanitizer {
+
+    private static final Pattern TASK =
+            Pattern.compile("external-task/([^/]+)/(complete|failure|bpmnError|extendLock|lock|unlock)");
+    private static final String FETCH = "external-task/fetchAndLock";
+    private static final String MESSAGE = "message";
+    private static final Set<String> OTHER_WORKER_PATHS = Set.of(FETCH, MESSAGE, "signal");
+
+    /** Filtering by variable value is excluded, because repeated guesses would reveal the value. */
+    private static final Set<String> ALLOWED_TOPIC_MEMBERS = Set.of(
+            "topicName",
+            "lockDuration",
+            "variables",
+            "localVariables",
+            "businessKey",
+            "processDefinitionId",
+            "processDefinitionIdIn",
+            "processDefinitionKey",
+            "processDefinitionKeyIn",
+            "processDefinitionVersionTag",
+            "includeExtensionProperties",
+            "withoutTenantId");
+
+    /** The worker's own id. It is prefixed with the account, and the column has 255 characters. */
+    private static final Pattern WORKER_ID = Pattern.compile("[A-Za-z0-9._:@-]{1,120}");
+
+    private final ProcessEngine engine;
+    private final DeploymentResourceCache files;
+
+    WorkerRequestSanitizer(ProcessEngine engine, DeploymentResourceCache files) {
+        this.engine = engine;
+        this.files = files;
+    }
+
+    /**
+     * Validates the request and removes disallowed content from the body.
+     *
+     * @throws NotPermitted if the worker may not make this request
+     */
+    void sanitize(Actor actor, String path, RestRequestBody body) {
+        Matcher task = TASK.matcher(path);
+        boolean taskRequest = task.matches();
+        if (!taskRequest && !OTHER_WORKER_PATHS.contains(path)) {
+            return;
+        }
+        Optional<ExternalTask> found = taskRequest ? find(task.group(1)) : Optional.empty();
+        boolean unlock = taskRequest && "unlock".equals(task.group(2));
+        if (!unlock || !actor.hasRole(Role.ADMINISTRATOR)) {
+            found.ifPresent(one -> requireOwnName(actor, one.getTopicName()));
+        }
+        if (body.json() instanceof ObjectNode json) {
+            qualifyWorkerId(actor, json);
+            if (taskRequest) {
+                found.ifPresent(one -> sanitize(one, task.group(2), json));
+            } else if (FETCH.equals(path)) {
+                checkTopics(actor, json.path("topics"));
+            } else {
+                requireOwnName(
+                        actor,
+                        json.path(MESSAGE.equals(path) ? "messageName" : "name").asText());
+                checkMessage(json);
+                requireAllJurisdictions(actor);
+            }
+        } else if (!body.json().isMissingNode()
+                && !(unlock && body.json().isNull())) { // the Java client sends null for unlock
+            throw new NotPermitted("rest.not-offered", Map.of());
+        }
+        if (unlock) {
+            found.ifPresent(one -> requireLockOwner(actor, one));
+        }
+    }
+
+    private static void requireOwnName(Actor actor, String name) {
+        if (name.startsWith(CityCaseService.TOPIC_PREFIX)) { // otherwise readings could be forged, and accesses would not be recorded
+            throw new NotPermitted("rest.twin-topic", Map.of());
+        }
+        if (!TaskAssignment.actsFor(actor, name)) {
+            throw new NotPermitted("rest.worker-topic", Map.of("organisation", actor.organisation()));
+        }
+    }
+
+    private void requireAllJurisdictions(Actor actor) {
+        new TransactionRunner((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration()).run(connection -> {
+            WorkerPermissions.of(actor).requireAllJurisdictions();
+            return actor;
+        });
+    }
+
+    private static void checkTopics(Actor actor, JsonNode topics) {
+        if (!topics.isArray() && RestRequestBody.isSet(topics)) {
+            throw new NotPermitted("rest.member", Map.of("member", "topics"));
+        }
+        for (JsonNode topic : topics) {
+            requireOwnName(actor, topic.path("topicName").asText());
+            new RestRequestBody(topic).findUnknownMember(ALLOWED_TOPIC_MEMBERS).ifPresent(member -> {
+                throw new NotPermitted("rest.member", Map.of("member", abbreviate(member)));
+            });
+        }
+    }
+
+    private Optional<ExternalTask> find(String id) {
+        return Optional.ofNullable(engine.getExternalTaskService()
+                .createExternalTaskQuery()
+                .externalTaskId(id)
+                .singleResult());
+    }
+
+    /** Prefixes the worker id with the account, so a worker cannot use another account's locks. */
+    private static void qualifyWorkerId(Actor actor, ObjectNode json) {
+        JsonNode given = json.get("workerId");
+        if (given == null) {
+            return; // Operaton reports a missing id where one is required
+        }
+        String account = accountPrefix(actor);
+        String name = given.asText().startsWith(account) ? given.asText().substring(account.length()) : given.asText();
+        if (!given.isTextual() || !WORKER_ID.matcher(name).matches()) {
+            throw new NotPermitted("rest.worker-id", Map.of());
+        }
+        json.put("workerId", account + name);
+    }
+
+    private static String accountPrefix(Actor actor) {
+        return actor.personId() + "/";
+    }
+
+    private static void requireLockOwner(Actor actor, ExternalTask task) {
+        String lockOwner = Optional.ofNullable(task.getWorkerId()).orElse("");
+        if (!lockOwner.isEmpty() && !lockOwner.startsWith(accountPrefix(actor)) && !actor.hasRole(Role.ADMINISTRATOR)) {
+            throw new NotPermitted("rest.worker-lock", Map.of());
+        }
+    }
+
+    private void sanitize(ExternalTask task, String action, ObjectNode json) {
+        ProcessMetadata process = files.process(task.getProcessDefinitionId());
+        Set<String> allowed = process.workerResults().getOrDefault(task.getActivityId(), Set.of());
+        variableNames(json).filter(name -> !allowed.contains(name)).findFirst().ifPresent(WorkerRequestSanitizer::rejectVariable);
+        switch (action) {
+            case "bpmnError" -> {
+                json.remove("errorMessage");
+                if (!process.errors().contains(json.path("errorCode").asText())) {
+                    throw new NotPermitted("rest.error-code", Map.of());
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static void checkMessage(ObjectNode json) {
+        if (RestRequestBody.isSet(json.path("variablesInResultEnabled"))) {
+            throw new NotPermitted("rest.message-result", Map.of());
+        }
+        variableNames(json).findFirst().ifPresent(WorkerRequestSanitizer::rejectVariable);
+    }
+
+    /** Returns the names of the variables that the body would set, through any variables member. */
+    private static Stream<String> variableNames(ObjectNode json) {
+        return json.properties().stream()
+                .filter(member -> member.getKey().toLowerCase(Locale.ROOT).contains("variables"))
+                .flatMap(member -> member.getValue().properties().stream().map(Map.Entry::getKey));
+    }
+
+    private static void rejectVariable(String variable) {
+        throw new NotPermitted("rest.worker-variables", Map.of("name", abbreviate(variable)));
+    }
+
+    private static String abbreviate(String name) {
+        return name.length() <= 64 ? name : name.substring(0, 64) + "…";
+    }
+}

@@ -1,2 +1,0 @@
-/** Read access to cases and their fields. */
-package org.chancery.engine.rights;

@@ -1,0 +1,176 @@
+package org.chancery.engine.rowimage;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the output of {@link RowImageWriter}. Malformed input causes an {@link IllegalArgumentException}. */
+public final class RowImageReader {
+
+    /** Limits recursion on consecutive ids at the end of a string. {@link RowImageWriter} stays well below it. */
+    private static final int MAX_IDS = 500;
+
+    private final ByteBuffer in;
+    private final List<String> seen = new ArrayList<>();
+    private final UuidDeltaCodec ids;
+    private final long baseMicros;
+
+    public RowImageReader(ByteBuffer in, long baseMicros) {
+        this.in = in;
+        this.baseMicros = baseMicros;
+        this.ids = new UuidDeltaCodec(baseMicros);
+    }
+
+    public List<RowImage> readImages(GatedSchema schema) {
+        try {
+            int count = toSize(readVarint());
+            List<RowImage> images = new ArrayList<>();
+            while (images.size() < count) {
+                String module = readModule(schema);
+                int length = toSize(readVarint());
+                if (length == 0 || length > count - images.size()) {
+                    throw new IllegalArgumentException("invalid length of a run of row images: " + length);
+                }
+                for (int i = 0; i < length; i++) {
+                    images.add(readImage(schema, module));
+                }
+            }
+            return images;
+        } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException("row images are truncated or corrupt", e);
+        }
+    }
+
+    private String readModule(GatedSchema schema) {
+        String module = readString();
+        if (module == null) {
+            return SchemaModules.CORE;
+        }
+        schema.requireModule(module, readBytes(GatedSchema.FINGERPRINT_LENGTH));
+        return module;
+    }
+
+    private RowImage readImage(GatedSchema schema, String module) {
+        long tag = readVarint();
+        TableDefinition table = schema.table(new TableId(module, toSize(tag / 3)));
+        RowImage.Change change = RowImage.Change.values()[(int) (tag % 3)];
+        Object[] key = new Object[table.key().size()];
+        for (int i = 0; i < key.length; i++) {
+            key[i] = readValue(table.kind(table.key().get(i)));
+        }
+        if (change == RowImage.Change.DELETE) {
+            return RowImage.delete(table, key);
+        }
+        int[] columns = new int[readColumnCount(table)];
+        Object[] values = new Object[columns.length];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = in.get() & 0xFF;
+            int inKey = table.key().indexOf(columns[i]);
+            values[i] = inKey >= 0 ? key[inKey] : readValue(table.kind(columns[i]));
+        }
+        return new RowImage(table, change, key, columns, values);
+    }
+
+    private int readColumnCount(TableDefinition table) {
+        int count = toSize(readVarint());
+        if (count > table.columns().size()) {
+            throw new IllegalArgumentException("an image of " + table.name() + " with " + count + " columns");
+        }
+        return count;
+    }
+
+    private Object readValue(ColumnKind kind) {
+        return switch (kind) {
+            case TEXT -> readString();
+            case INTEGER -> readNullableLong(0);
+            case TIMESTAMP -> readNullableLong(baseMicros);
+            case BOOLEAN -> {
+                int b = in.get();
+                yield b == 0 ? null : (Object) (b == 2);
+            }
+            case DOUBLE -> in.get() == 0 ? null : (Object) Double.longBitsToDouble(in.getLong());
+            case BYTES -> {
+                int length = toSize(readVarint()) - 1;
+                yield length < 0 ? null : readBytes(length);
+            }
+        };
+    }
+
+    private Object readNullableLong(long base) {
+        if (in.get() == 0) {
+            return null;
+        }
+        return base + readSigned();
+    }
+
+    /** Reads a zigzag-encoded signed number. */
+    long readSigned() {
+        long zigzag = readVarint();
+        return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+
+    long readFixedLong() {
+        return in.getLong();
+    }
+
+    /** Reads a string or {@code null}. */
+    public String readString() {
+        return readString(0);
+    }
+
+    private String readString(int depth) {
+        if (depth > MAX_IDS) {
+            throw new IllegalArgumentException("a string contains more than " + MAX_IDS + " ids");
+        }
+        long tag = readVarint();
+        if (tag == RowImageWriter.NULL) {
+            return null;
+        }
+        if (tag == RowImageWriter.ID || tag == RowImageWriter.ENDING_IN_ID) {
+            int index = remember("");
+            String prefix = tag == RowImageWriter.ID ? "" : readString(depth + 1);
+            seen.set(index, prefix + ids.read(this));
+            return seen.get(index);
+        }
+        if (tag % 2 == 0) {
+            return seen.get(toSize((tag - RowImageWriter.TEXTS - 1) / 2));
+        }
+        int index = remember(new String(readBytes(toSize((tag - RowImageWriter.TEXTS) / 2)), StandardCharsets.UTF_8));
+        return seen.get(index);
+    }
+
+    public long readVarint() {
+        long value = 0;
+        for (int shift = 0; shift < 64; shift += 7) {
+            byte b = in.get();
+            value |= (long) (b & 0x7F) << shift;
+            if (b >= 0) {
+                return value;
+            }
+        }
+        throw new IllegalArgumentException("a number exceeds 64 bits");
+    }
+
+    public byte[] readBytes(long length) {
+        if (length < 0 || length > in.remaining()) {
+            throw new IllegalArgumentException("fewer than " + length + " bytes left");
+        }
+        byte[] bytes = new byte[(int) length];
+        in.get(bytes);
+        return bytes;
+    }
+
+    private int remember(String text) {
+        seen.add(text);
+        return seen.size() - 1;
+    }
+
+    private static int toSize(long number) {
+        if (number < 0 || number > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("a length of " + number + " is out of range");
+        }
+        return (int) number;
+    }
+}

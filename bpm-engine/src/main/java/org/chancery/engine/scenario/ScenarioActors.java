@@ -1,0 +1,37 @@
+package org.chancery.engine.scenario;
+
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+
+/** The fictitious actors of scenarios. None has a real account. */
+public final class ScenarioActors {
+
+    public static final Actor APPLICANT = new Actor("p-founder", "public", Set.of(Role.APPLICANT), Set.of());
+
+    static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Role.AUDITOR), Set.of());
+
+    private ScenarioActors() {}
+
+    /**
+     * @param name a group name, which equals or starts with an organisation code; {@code amr#2} is a second member, for
+     *     separation of duties; {@code public} is the applicant
+     */
+    public static Actor named(String name) {
+        return name.equals(APPLICANT.organisation()) ? APPLICANT : member(name, Set.of(Role.CLERK));
+    }
+
+    static Actor supervisor(String name) {
+        return member(name, Set.of(Role.CLERK, Role.SUPERVISOR));
+    }
+
+    /** Returns a worker of the organisation that owns the topic. */
+    static Actor worker(String topic) {
+        return member(topic.split("-", 2)[0] + "-worker", Set.of());
+    }
+
+    private static Actor member(String name, Set<Role> roles) {
+        String group = name.split("#", 2)[0];
+        return new Actor("p-" + name.replace('#', '.'), group.split("-", 2)[0], roles, Set.of(group));
+    }
+}

@@ -1,0 +1,131 @@
+package org.chancery.engine.scenario;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ModelXmlParser;
+import org.chancery.engine.ScenarioService.Coverage;
+import org.chancery.engine.ScenarioService.Part;
+import org.chancery.engine.gate.PrivatePart;
+import org.chancery.engine.sandbox.SandboxEngine;
+import org.chancery.ledger.Leaf;
+import org.w3c.dom.Element;
+import org.w3c.dom.Node;
+import org.xml.sax.SAXException;
+
+/** Computes which elements, flows and rules of a set of files the records of a ledger cover. */
+final class ScenarioCoverageAnalyzer {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern ELEMENT =
+            Pattern.compile("\\w+(Event|Task|Gateway|SubProcess)|task|subProcess|callActivity|transaction");
+    private static final Set<String> REACHING = Set.of("started", "passed", "completed", "taken");
+
+    /** Keyed by file hash and id, as in records. */
+    private final Map<List<String>, Part> parts = new HashMap<>();
+
+    private final Set<String> processes = new LinkedHashSet<>();
+
+    ScenarioCoverageAnalyzer(ModelFiles files) {
+        files.filterBySuffix(".bpmn").forEach(this::index);
+        files.filterBySuffix(".dmn").forEach(this::index);
+    }
+
+    private void index(String file, String text) {
+        try {
+            index(file, ModelFiles.hash(text), ModelXmlParser.parse(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (SAXException | IOException unreadable) {
+            return; // the deployment reports the error
+        }
+    }
+
+    private void index(String file, String hash, Element element) {
+        String id = element.getAttribute("id");
+        if (element.getLocalName().equals("process")) {
+            if (!element.getAttribute("isExecutable").equals("true")) {
+                return;
+            }
+            processes.add(id);
+        }
+        kind(element.getLocalName()).ifPresent(kind -> parts.put(List.of(hash, id), new Part(file, kind, id)));
+        for (Node child = element.getFirstChild(); child != null; child = child.getNextSibling()) {
+            if (child instanceof Element inner && !inner.getLocalName().equals("extensionElements")) {
+                index(file, hash, inner);
+            }
+        }
+    }
+
+    private static Optional<Part.Kind> kind(String tag) {
+        return switch (tag) {
+            case "rule" -> Optional.of(Part.Kind.RULE);
+            case "sequenceFlow" -> Optional.of(Part.Kind.FLOW);
+            default ->
+                Optional.of(Part.Kind.ELEMENT)
+                        .filter(element -> ELEMENT.matcher(tag).matches());
+        };
+    }
+
+    /** Returns the keys of the executable processes. */
+    Set<String> processes() {
+        return Collections.unmodifiableSet(processes);
+    }
+
+    Coverage total() {
+        return new Coverage(Set.copyOf(parts.values()));
+    }
+
+    /** Returns the coverage of the engine's records from this leaf on. */
+    Coverage covered(SandboxEngine engine, long from) {
+        return new Coverage(LongStream.range(from, engine.ledger().head().size())
+                .mapToObj(engine.ledger()::leaf)
+                .flatMap(leaf -> reachedKeys(leaf, engine.readPrivatePart(leaf)).stream())
+                .map(parts::get)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet()));
+    }
+
+    /** Also reads the private part, which holds oversized transition lists and withheld rule matches. */
+    private static List<List<String>> reachedKeys(Leaf leaf, Optional<PrivatePart> part) {
+        JsonNode record = parseJson(leaf.publicPart());
+        JsonNode details = parseJson(part.map(PrivatePart::details).orElse(new byte[0]));
+        JsonNode withheld = parseJson(part.map(PrivatePart::withheld).orElse(new byte[0]));
+        JsonNode transitions = details.isArray() ? details : record.path("transitions");
+        List<List<String>> keys = new ArrayList<>();
+        for (int i = 0; i < transitions.size(); i++) {
+            JsonNode transition = transitions.get(i);
+            if (REACHING.contains(transition.path("type").asText())) {
+                String model = transition.path("model").asText(record.path("model").asText());
+                keys.add(List.of(model, transition.path("element").asText()));
+                transition.path("flows").forEach(flow -> keys.add(List.of(model, flow.asText())));
+            }
+            JsonNode decision = transition.path("decision");
+            (decision.has("rules") ? decision : withheld.path(Integer.toString(i)))
+                    .path("rules")
+                    .forEach(rule -> keys.add(List.of(decision.path("model").asText(), rule.asText())));
+        }
+        return keys;
+    }
+
+    private static JsonNode parseJson(byte[] json) {
+        try {
+            return JSON.readTree(json);
+        } catch (IOException e) {
+            throw new EngineException.Failed("a leaf is not a record", e);
+        }
+    }
+}

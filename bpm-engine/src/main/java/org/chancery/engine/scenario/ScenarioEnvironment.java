@@ -1,0 +1,65 @@
+package org.chancery.engine.scenario;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.BusinessCalendar;
+import org.chancery.engine.CityCaseService;
+import org.chancery.engine.ModelService;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.BackOfficeServices;
+import org.chancery.engine.persistence.TransactionRunner;
+import org.chancery.engine.cluster.EngineServices;
+import org.chancery.engine.sandbox.SandboxEngine;
+import org.chancery.ledger.Ledger;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+
+/**
+ * The engine in which a scenario runs. Its job executor is disabled.
+ *
+ * @param setClock sets the engine's clock
+ * @param backgroundTasks runs the leader's background tasks, unless they run automatically
+ * @param withRetry runs an action, retrying if a real quorum is unavailable
+ */
+public record ScenarioEnvironment(
+        ModelService models,
+        CaseService cases,
+        UserTaskService tasks,
+        BackOfficeServices backOffice,
+        CityCaseService cityCases,
+        ProcessEngine engine,
+        Ledger ledger,
+        Optional<BusinessCalendar> calendar,
+        InstantSource clock,
+        Consumer<Instant> setClock,
+        Runnable backgroundTasks,
+        Consumer<Runnable> withRetry) {
+
+    static ScenarioEnvironment of(SandboxEngine engine, Optional<BusinessCalendar> calendar) {
+        EngineServices services = engine.services().services();
+        return new ScenarioEnvironment(
+                services.models(),
+                services.cases(),
+                services.tasks(),
+                services.backOffice(),
+                services.city().cityCases(),
+                engine.processEngine(),
+                engine.ledger(),
+                calendar,
+                engine.clock(),
+                engine.clock()::set,
+                engine.services().backgroundTasks(),
+                Runnable::run);
+    }
+
+    ScenarioTimeFormat timeFormat() {
+        return ScenarioTimeFormat.of(calendar);
+    }
+
+    TransactionRunner transactions() {
+        return new TransactionRunner((ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration());
+    }
+}

@@ -1,0 +1,136 @@
+package org.chancery.engine.scenario;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException.InvalidInput;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.RatingService;
+import org.chancery.engine.ScenarioService;
+import org.chancery.engine.scenario.ScenarioScript.Line;
+
+/** Executes a scenario line by line, stopping at the first failure. */
+public final class ScenarioInterpreter {
+
+    private final ScenarioDriver driver;
+    private final String service;
+    private Optional<ScenarioScript.DefaultApplication> defaults;
+    private long lastActionLeaf;
+
+    /**
+     * @param service the key of the service under test
+     * @param defaults the application submitted 'as usual', unless the scenario defines its own
+     */
+    public ScenarioInterpreter(ScenarioDriver driver, String service, Optional<ScenarioScript.DefaultApplication> defaults) {
+        this.driver = driver;
+        this.service = service;
+        this.defaults = defaults;
+    }
+
+    /** @return empty if every line passed */
+    public Optional<ScenarioService.Failure> run(ScenarioScript scenario) {
+        if (scenario.parseError().isPresent()) {
+            return scenario.parseError();
+        }
+        for (Line line : scenario.lines()) {
+            try {
+                execute(line);
+            } catch (RuntimeException e) {
+                return Optional.of(ScenarioStepException.of(e).toFailure(line.number(), line.text()));
+            } catch (StackOverflowError endless) {
+                return Optional.of(new ScenarioStepException("scenario.endless").toFailure(line.number(), line.text()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    ScenarioDriver driver() {
+        return driver;
+    }
+
+    /** Returns the first leaf that the last action may have appended. */
+    long lastActionLeaf() {
+        return lastActionLeaf;
+    }
+
+    /** Returns the service to apply for if a line names none. */
+    String defaultService() {
+        return defaults.map(ScenarioScript.DefaultApplication::service).filter(key -> !key.isEmpty()).orElse(service);
+    }
+
+    Map<String, Object> defaultValues() {
+        return defaults.map(ScenarioScript.DefaultApplication::values).orElse(Map.of());
+    }
+
+    void execute(Line line) {
+        if (line.sentence().isAction()) {
+            lastActionLeaf = driver.environment().ledger().head().size();
+        }
+        Map<String, Object> values = line.values();
+        String applicant = ScenarioActors.APPLICANT.organisation();
+        switch (line.sentence()) {
+            case USUAL -> defaults = Optional.of(new ScenarioScript.DefaultApplication(line.argument(0), values));
+            case TIME -> driver.setTime(driver.environment().timeFormat().parse(line.argument(0)));
+            case DAYS -> advance(Duration.ofDays(number(line)));
+            case HOURS -> advance(Duration.ofHours(number(line)));
+            case MINUTES -> advance(Duration.ofMinutes(number(line)));
+            case OPENS -> driver.startExOfficio(line.argument(0).isEmpty() ? service : line.argument(0), values);
+            case FILES_USUAL -> driver.submit(defaultService(), withDefaults(line));
+            case FILES -> driver.submit(line.argument(0).isEmpty() ? service : line.argument(0), values);
+            case ANSWERS_USUAL -> driver.complete(applicant, line.argument(0), withDefaults(line));
+            case ANSWERS -> driver.complete(applicant, line.argument(0), values);
+            case DOES -> driver.complete(line.argument(0), line.argument(1), values);
+            case WORKS -> driver.completeExternalTask(line.argument(0), values);
+            case WORK_FAILS -> driver.failExternalTask(line.argument(0), line.argument(1));
+            case MESSAGE -> driver.deliverMessage(line.argument(0), values);
+            case PAUSES -> driver.changeLegalClock((clock, caseNumber) -> clock.pause(supervisor(line), caseNumber, line.enumArgument(1, SlaPolicy.PauseReason.class)));
+            case RESUMES -> driver.changeLegalClock((clock, caseNumber) -> clock.resume(supervisor(line), caseNumber));
+            case EXTENDS -> driver.changeLegalClock((clock, caseNumber) -> clock.extend(supervisor(line), caseNumber));
+            case RATES -> driver.rate(line.enumArgument(0, RatingService.Grade.class), text(line, "comment"), text(line, "phone"));
+            case BACK -> driver.selectCase(number(line));
+            case FILING_REFUSED ->
+                assertRejected(line, 0, () -> driver.submit(defaultService(), ScenarioValueCodec.override(defaultValues(), values)));
+            case STEP_REFUSED -> assertRejected(line, 2, () -> driver.complete(line.argument(0), line.argument(1), values));
+            default -> new ScenarioAssertion(line, driver.currentCase(), driver.environment().timeFormat(), lastActionLeaf).check();
+        }
+    }
+
+    private void advance(Duration time) {
+        driver.setTime(driver.environment().clock().instant().plus(time));
+    }
+
+    private Map<String, Object> withDefaults(Line line) {
+        return ScenarioValueCodec.override(
+                defaults.orElseThrow(() -> new ScenarioStepException("scenario.no-usual")).values(), line.values());
+    }
+
+    private static int number(Line line) {
+        return Integer.parseInt(line.argument(0));
+    }
+
+    private static Actor supervisor(Line line) {
+        return ScenarioActors.supervisor(line.argument(0));
+    }
+
+    private static String text(Line line, String key) {
+        return Objects.toString(ScenarioValueCodec.toFormValues(List.of(), line.values()).get(key), "");
+    }
+
+    /** @param field the index of the argument with the field name; the next argument is the error code */
+    private static void assertRejected(Line line, int field, Runnable action) {
+        try {
+            action.run();
+        } catch (InvalidInput invalid) {
+            ScenarioAssertion.assertEqual(
+                    List.of(line.argument(field) + " " + line.argument(field + 1)),
+                    invalid.problems().stream()
+                            .map(problem -> problem.field() + " " + problem.code())
+                            .toList());
+            return;
+        }
+        throw new ScenarioStepException("scenario.accepted");
+    }
+}

@@ -1,0 +1,126 @@
+package org.chancery.engine.scenario;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.chancery.engine.ScenarioService;
+
+/**
+ * A parsed scenario. Each line is a {@linkplain ScenarioSentence sentence}, optionally followed by indented form
+ * {@linkplain ScenarioValueCodec values}. Lines that start with {@code #} are comments.
+ */
+public final class ScenarioScript {
+
+    static final int MAX_STEPS = 1_000;
+    static final int MAX_SENTENCE_LENGTH = 5_000;
+
+    /** A sentence with its arguments and values. */
+    record Line(int number, String text, ScenarioSentence sentence, List<String> arguments, Map<String, Object> values) {
+
+        /** Returns an argument; empty if the wording has none at this index. */
+        String argument(int index) {
+            return index < arguments.size() ? arguments.get(index) : "";
+        }
+
+        List<String> words(int index) {
+            return argument(index).isBlank()
+                    ? List.of()
+                    : List.of(argument(index).strip().split("[ ,，、]+"));
+        }
+
+        <E extends Enum<E>> E enumArgument(int index, Class<E> type) {
+            return EnumSet.allOf(type).stream()
+                    .filter(constant -> constant.name().equalsIgnoreCase(argument(index)))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new ScenarioStepException("scenario.one-of", "word", argument(index), "words", EnumSet.allOf(type)));
+        }
+    }
+
+    /** @param service empty for the service under test */
+    public record DefaultApplication(String service, Map<String, Object> values) {}
+
+    private final List<Line> lines = new ArrayList<>();
+    private final Optional<ScenarioService.Failure> parseError;
+
+    /** Never throws. The first syntax error is reported when the scenario runs. */
+    public ScenarioScript(String text) {
+        parseError = parse(text.replace("\uFEFF", "").lines().iterator());
+    }
+
+    private Optional<ScenarioService.Failure> parse(Iterator<String> text) {
+        for (int number = 1; text.hasNext(); number++) {
+            String line = text.next();
+            try {
+                parseLine(number, line);
+            } catch (ScenarioStepException failure) {
+                String shown = line.strip();
+                return Optional.of(failure.toFailure(number, shown.substring(0, Math.min(shown.length(), MAX_SENTENCE_LENGTH))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void parseLine(int number, String line) {
+        if (line.isBlank() || line.strip().startsWith("#")) {
+            return;
+        }
+        if (!Character.isWhitespace(line.charAt(0))) {
+            lines.add(parseSentence(number, line.strip()));
+        } else if (!lines.isEmpty() && lines.getLast().sentence().takesValues()) {
+            ScenarioValueCodec.parseInto(lines.getLast().values(), line.strip());
+        } else {
+            throw new ScenarioStepException("scenario.no-values");
+        }
+    }
+
+    private Line parseSentence(int number, String text) {
+        if (lines.size() == MAX_STEPS || text.length() > MAX_SENTENCE_LENGTH) {
+            throw new ScenarioStepException("scenario.too-long", "steps", MAX_STEPS, "characters", MAX_SENTENCE_LENGTH);
+        }
+        return Stream.of(ScenarioSentence.values())
+                .flatMap(sentence -> sentence.match(text).stream()
+                        .map(arguments -> new Line(number, text, sentence, arguments, new LinkedHashMap<>())))
+                .findFirst()
+                .orElseThrow(
+                        () -> new ScenarioStepException("scenario.not-understood", "like", String.join(" · ", ScenarioSentence.suggestions(text))));
+    }
+
+    List<Line> lines() {
+        return Collections.unmodifiableList(lines);
+    }
+
+    Optional<ScenarioService.Failure> parseError() {
+        return parseError;
+    }
+
+    /** Returns the scenario's 'usual application', if it defines one. */
+    public Optional<DefaultApplication> defaultApplication() {
+        return lines.stream()
+                .filter(line -> line.sentence() == ScenarioSentence.USUAL)
+                .findFirst()
+                .map(line -> new DefaultApplication(line.argument(0), Collections.unmodifiableMap(line.values())));
+    }
+
+    /** Returns whether the file only defines the 'usual application' for other files. */
+    public boolean definesOnlyDefaults() {
+        return parseError.isEmpty() && lines.size() == 1 && defaultApplication().isPresent();
+    }
+
+    /** Returns the 'usual application' of the first file that defines nothing else. */
+    public static Optional<DefaultApplication> findSharedDefaults(Map<String, String> files) {
+        return new TreeMap<>(files)
+                .values().stream()
+                        .map(ScenarioScript::new)
+                        .filter(ScenarioScript::definesOnlyDefaults)
+                        .findFirst()
+                        .flatMap(ScenarioScript::defaultApplication);
+    }
+}

@@ -1,0 +1,158 @@
+package org.chancery.engine.scenario;
+
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The sentences of the scenario language. They define the syntax of long-lived files, so they are not in the message
+ * bundles. Each has English and Chinese templates, separated by {@code |}, with placeholders in the same order; a file
+ * may mix languages. The first matching sentence wins.
+ */
+enum ScenarioSentence {
+    USUAL("the usual application|the usual application for <service>", "常规申请|<事项> 的常规申请"),
+    TIME("it is <date time>", "现在是 <日期 时间>"),
+    DAYS("<number> days pass", "过了 <数目> 天"),
+    HOURS("<number> hours pass", "过了 <数目> 小时"),
+    MINUTES("<number> minutes pass", "过了 <数目> 分钟"),
+    OPENS("the twin opens a case|the twin opens a case of <service>", "孪生系统立案|孪生系统就 <事项> 立案"),
+    FILES_USUAL("the applicant files as usual|the applicant files as usual but", "申请人照常申请|申请人照常申请，但"),
+    FILES("the applicant files|the applicant files for <service>", "申请人提出申请|申请人申请 <事项>"),
+    ANSWERS_USUAL(
+            "the applicant does <step> as usual|the applicant does <step> as usual but",
+            "申请人照常办理 <环节>|申请人照常办理 <环节> ，但"),
+    ANSWERS("the applicant does <step>", "申请人办理 <环节>"),
+    DOES("<group> does <step>", "<部门> 办理 <环节>"),
+    WORKS("a worker completes <step>", "外部系统完成 <环节>"),
+    WORK_FAILS("a worker ends <step> with error <code>", "外部系统在 <环节> 报告错误 <代码>"),
+    MESSAGE("message <text> arrives", "收到消息 <文字>"),
+    PAUSES("<group> pauses the clock for <ground>", "<部门> 因 <事由> 暂停计时"),
+    RESUMES("<group> resumes the clock", "<部门> 恢复计时"),
+    EXTENDS("<group> extends the deadline", "<部门> 延长期限"),
+    RATES("the applicant rates it <grade>", "申请人评价为 <等级>"),
+    BACK("back to case <number>", "回到第 <数目> 件"),
+
+    FILING_REFUSED("filing is refused at <field> with <code> if", "如下申请在 <字段> 因 <代码> 被退回"),
+    STEP_REFUSED("<group>'s <step> is refused at <field> with <code> if", "<部门> 如下办理 <环节> 在 <字段> 因 <代码> 被退回"),
+    OPEN("open: <steps>|open:", "待办： <各环节>|没有待办"),
+    REACHED("just reached: <steps>|just reached:", "刚刚到达： <各环节>|刚才没有到达任何环节"),
+    PATH("in this order: <steps>", "先后经过： <各环节>"),
+    OVERLAP("overlapping: <steps>", "同时办理： <各环节>"),
+    HAPPENED("<step> happened <number> times|<step> happened <number> time", "<环节> 发生了 <数目> 次"),
+    NEVER("<step> never happened", "<环节> 从未发生"),
+    ROWS(
+            "<decision> decided by row <rows>|<decision> decided by rows <rows>|<decision> decided by no row",
+            "<决策> 命中规则 <各规则>|<决策> 未命中规则"),
+    STATUS("status is <status>", "状态是 <状态>"),
+    TITLE("titled <text>", "标题是 <文字>"),
+    PROMISED("promised by <date time>", "承诺期限是 <日期 时间>"),
+    STATUTORY("due by law <date time>", "法定期限是 <日期 时间>"),
+    CLOCK("a clock runs", "正在计时"),
+    NO_DEADLINE("no deadline runs", "没有期限"),
+    FACT("fact <name> is <text>", "事实 <名称> 是 <文字>"),
+    FACT_STARTS("fact <name> starts with <text>", "事实 <名称> 开头是 <文字>"),
+    NO_FACT("no fact <name>", "没有事实 <名称>"),
+    TOLD(
+            "the applicant is told <notice>|the applicant is told <notice>, by <date time>",
+            "申请人被告知 <通知>|申请人被告知 <通知> 期限 <日期 时间>"),
+    RATING_STANDS("the rating stands", "评价有效"),
+    RATING_EXCLUDED("the rating is excluded as <ground>", "评价因 <事由> 被剔除"),
+    NOT_RECORDED("the ledger records no <event>|the ledger records no <event> at <step>", "账本没有 <事件>|账本没有 <事件> 于 <环节>"),
+    RECORDED("the ledger records <event>|the ledger records <event> at <step>", "账本记有 <事件>|账本记有 <事件> 于 <环节>"),
+    ENDED("the case has ended", "办件已结束"),
+    GOES_ON("the case goes on", "办件未结束");
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("<[^>]+>");
+
+    private final List<String> english;
+    private final List<String> chinese;
+    private final List<Pattern> patterns;
+
+    ScenarioSentence(String english, String chinese) {
+        this.english = List.of(english.split("\\|"));
+        this.chinese = List.of(chinese.split("\\|"));
+        this.patterns = Stream.concat(this.english.stream(), this.chinese.stream())
+                .map(ScenarioSentence::compile)
+                .toList();
+    }
+
+    /** Returns whether this is an action rather than an assertion. */
+    boolean isAction() {
+        return compareTo(BACK) <= 0;
+    }
+
+    /** Returns whether indented values may follow the sentence. */
+    boolean takesValues() {
+        return switch (this) {
+            case USUAL, OPENS, FILES, FILES_USUAL, ANSWERS, ANSWERS_USUAL, DOES, WORKS, MESSAGE, RATES -> true;
+            case FILING_REFUSED, STEP_REFUSED -> true;
+            default -> false;
+        };
+    }
+
+    /** @param languageTag {@code en}; any other value selects Chinese */
+    List<String> templates(String languageTag) {
+        return languageTag.equals("en") ? english : chinese;
+    }
+
+    /** Returns the arguments if the line matches this sentence. */
+    Optional<List<String>> match(String line) {
+        return patterns.stream()
+                .map(pattern -> pattern.matcher(line))
+                .filter(Matcher::matches)
+                .findFirst()
+                .map(found -> IntStream.rangeClosed(1, found.groupCount())
+                        .mapToObj(found::group)
+                        .toList());
+    }
+
+    /** Formats a line with the first template that takes this many non-empty arguments. */
+    String format(String languageTag, String... arguments) {
+        List<String> given = Stream.of(arguments).filter(argument -> !argument.isEmpty()).toList();
+        Iterator<String> next = given.iterator();
+        return templates(languageTag).stream()
+                .filter(template -> PLACEHOLDER.matcher(template).results().count() == given.size())
+                .findFirst()
+                .map(template -> PLACEHOLDER.matcher(template).replaceAll(argument -> Matcher.quoteReplacement(next.next())))
+                .orElseThrow();
+    }
+
+    /** Returns the three templates most similar to an unrecognised line, by shared character pairs. */
+    static List<String> suggestions(String line) {
+        return Stream.of(values())
+                .flatMap(sentence -> Stream.concat(sentence.english.stream(), sentence.chinese.stream()))
+                .sorted(Comparator.comparingDouble(template -> -similarity(template, line)))
+                .limit(3)
+                .toList();
+    }
+
+    private static double similarity(String template, String line) {
+        String fixed = PLACEHOLDER.matcher(template).replaceAll("");
+        long shared = IntStream.range(1, fixed.length())
+                .filter(end -> line.contains(fixed.substring(end - 1, end + 1)))
+                .count();
+        return (double) shared * shared / fixed.length();
+    }
+
+    private static Pattern compile(String template) {
+        return Pattern.compile(Pattern.compile("<[^>]+>|[^<]+")
+                .matcher(template)
+                .results()
+                .map(MatchResult::group)
+                .map(part -> switch (part) {
+                    case "<date time>", "<日期 时间>" -> "(\\S+ \\S+)";
+                    case "<number>", "<数目>" -> "(\\d{1,4})";
+                    case "<steps>", "<rows>", "<text>", "<各环节>", "<各规则>", "<文字>" -> "(.+)";
+                    default ->
+                        part.startsWith("<") ? "(\\S+)" : Pattern.quote(part).replace("： ", "：\\E ?\\Q");
+                })
+                .collect(Collectors.joining()));
+    }
+}

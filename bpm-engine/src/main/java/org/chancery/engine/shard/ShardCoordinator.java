@@ -1,0 +1,28 @@
+package org.chancery.engine.shard;
+
+import java.util.Set;
+import org.chancery.engine.Actor;
+
+/** The decisions that the main shard makes for all shards. All calls are idempotent. */
+public interface ShardCoordinator {
+
+    /** See {@link org.chancery.engine.ShardRegistry#add}. */
+    void addShard(Actor administrator, String name, Set<String> jurisdictions);
+
+    /** Reserves a register key for a case in another shard; returns {@code false} if it is taken. */
+    boolean reserve(Holder holder, String register, String key, String value);
+
+    /**
+     * Allocates a counter value for a case in another shard.
+     *
+     * @param ticket the idempotency key of this allocation
+     */
+    long nextNumber(Holder holder, String counter, String ticket);
+
+    /**
+     * Identifies a case in a way that is stable across retries of its submission.
+     *
+     * @param filing the hash of the submission's idempotency key
+     */
+    record Holder(String shard, String filing) {}
+}

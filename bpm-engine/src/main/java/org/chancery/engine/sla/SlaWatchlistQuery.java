@@ -1,0 +1,68 @@
+package org.chancery.engine.sla;
+
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.chancery.engine.Actor;
+import org.chancery.engine.SlaService;
+import org.chancery.engine.SlaService.Page;
+import org.chancery.engine.SlaService.Watchlist;
+import org.chancery.engine.SlaService.WatchlistEntry;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.WorkScope;
+import org.chancery.engine.persistence.Jdbc;
+import org.chancery.engine.task.ActorAuthority;
+
+/** Queries watchlists within a supervisor's own scope. A paused case is not at risk, but a late one stays late. */
+record SlaWatchlistQuery(Connection connection, SlaStatusReader statusReader) {
+
+    private static final String RUNNING = "c.ENDED_AT_ is null and c.PAUSED_AT_ is null";
+
+    private record Match(String number, Instant since) {}
+
+    Page page(Actor supervisor, Watchlist watchlist, int offset, int limit) {
+        WorkScope scope = ActorAuthority.of(supervisor).own();
+        List<Match> found = scope.groups().isEmpty() ? List.of() : find(watchlist, scope);
+        return new Page(
+                found.stream()
+                        .skip(Math.max(0, offset))
+                        .limit(Math.max(0, limit))
+                        .map(match -> toEntry(supervisor, match))
+                        .toList(),
+                found.size());
+    }
+
+    private WatchlistEntry toEntry(Actor supervisor, Match found) {
+        CaseEntity caseEntity = new CaseRepository(connection).findByNumber(found.number()).orElseThrow();
+        return new WatchlistEntry(caseEntity.summary(), statusReader.read(supervisor, caseEntity).orElseThrow(), found.since());
+    }
+
+    private List<Match> find(Watchlist watchlist, WorkScope scope) {
+        Instant now = statusReader.now();
+        return switch (watchlist) {
+            case AT_RISK ->
+                find("PROMISED_AT_", "", RUNNING + " and c.PROMISED_AT_ >= ? and c.AT_RISK_AT_ <= ?", scope, now, now);
+            case LATE -> find("PROMISED_AT_", "", "c.ENDED_AT_ is null and c.PROMISED_AT_ < ?", scope, now);
+            case CLOSED_LATE -> find("CLOSED_LATE_AT_", " desc", "c.CLOSED_LATE_AT_ >= 0", scope);
+        };
+    }
+
+    private List<Match> find(String since, String direction, String condition, WorkScope scope, Instant... times) {
+        List<Object> values = new ArrayList<>(List.of(times));
+        String covered = scope.covers("c", values);
+        values.addAll(scope.groups());
+        values.add(SlaService.MAX_RESULTS);
+        return Jdbc.query(
+                connection,
+                "select c.NUMBER_, c." + since + " from CH_CASE c where " + condition + " and " + covered
+                        + " and exists (select 1 from ACT_HI_IDENTITYLINK l where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_"
+                        + " and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
+                        + String.join(", ", Collections.nCopies(scope.groups().size(), "?")) + "))"
+                        + " order by c." + since + direction + ", c.STARTED_AT_, c.NUMBER_ fetch first ? rows only",
+                row -> new Match(row.getString(1), Instant.ofEpochMilli(row.getLong(2))),
+                values.toArray());
+    }
+}

@@ -1,0 +1,69 @@
+package org.chancery.engine.statistics;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.persistence.WorkScope;
+import org.chancery.engine.task.ActorAuthority;
+
+/**
+ * The cases and steps for which a user may see statistics.
+ *
+ * @param workScope a supervisor's own groups and jurisdictions; empty if unrestricted
+ */
+public record StatisticsScope(Optional<WorkScope> workScope) {
+
+    /** Requires a transaction. */
+    public static StatisticsScope of(Actor actor) {
+        if (actor.hasRole(Role.ANALYST) || actor.hasRole(Role.PROCESS_OPERATOR) || actor.hasRole(Role.AUDITOR)) {
+            return new StatisticsScope(Optional.empty());
+        }
+        if (actor.hasRole(Role.SUPERVISOR)) {
+            return new StatisticsScope(Optional.of(ActorAuthority.of(actor).own()));
+        }
+        throw new EngineException.NotPermitted("statistics.roles", Map.of());
+    }
+
+    /** @param groups the step's candidate groups; empty if it is not a department's task */
+    public boolean includesStep(Set<String> groups) {
+        return workScope.map(own -> !Collections.disjoint(groups, own.groups())).orElse(true);
+    }
+
+    /**
+     * Returns an SQL fragment to append to a condition on {@code CH_CASE c}.
+     *
+     * @param values receives its parameters
+     */
+    public String caseCondition(List<Object> values) {
+        if (workScope.isEmpty()) {
+            return "";
+        }
+        Set<String> groups = workScope.get().groups();
+        if (groups.isEmpty()) {
+            return " and 1 = 0";
+        }
+        String covered = workScope.get().covers("c", values);
+        values.addAll(groups);
+        return " and " + covered + " and exists (select 1 from ACT_HI_IDENTITYLINK l"
+                + " where l.ROOT_PROC_INST_ID_ = c.ROOT_ID_ and l.TYPE_ = 'candidate' and l.GROUP_ID_ in ("
+                + String.join(", ", Collections.nCopies(groups.size(), "?")) + "))";
+    }
+
+    /**
+     * Returns an SQL fragment to append to a condition on activity instances.
+     *
+     * @param root the expression for the root process instance id
+     * @param values receives its parameters
+     */
+    String activityCondition(String root, List<Object> values) {
+        return workScope.filter(own -> !own.jurisdictions().isEmpty())
+                .map(own -> " and exists (select 1 from CH_CASE c where c.ROOT_ID_ = " + root + " and "
+                        + own.covers("c", values) + ")")
+                .orElse("");
+    }
+}

@@ -1,0 +1,27 @@
+package org.chancery.engine.task;
+
+import java.util.Map;
+import java.util.Set;
+import org.operaton.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.operaton.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+
+/**
+ * The constraints that a model places on its tasks, stored with the parsed definition.
+ *
+ * @param separatedSteps for each step, the steps that the same person must not perform; symmetric, and may span
+ *     processes
+ * @param calledProcesses the keys of the called processes
+ * @param responseTasks the ids of the applicant's tasks that respond to a correction notice
+ */
+record TaskConstraints(Map<ProcessStepRef, Set<ProcessStepRef>> separatedSteps, Set<String> calledProcesses, Set<String> responseTasks) {
+
+    static final String PROPERTY = "chancery.duties";
+
+    static TaskConstraints of(ExecutionEntity execution) {
+        return of(execution.getProcessDefinition());
+    }
+
+    static TaskConstraints of(ProcessDefinitionEntity definition) {
+        return (TaskConstraints) definition.getProperty(PROPERTY);
+    }
+}

@@ -1,0 +1,165 @@
+package org.chancery.engine.task;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.OrganisationService.Member;
+import org.chancery.engine.EngineException.NotPermitted;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.WorkScope;
+import org.chancery.engine.identity.TaskAssignment;
+import org.operaton.bpm.engine.impl.context.Context;
+import org.operaton.bpm.engine.impl.persistence.entity.TaskEntity;
+
+/**
+ * The permissions of one user on one open task, enforced by the {@link UserTaskGuard} and shown by the views. Valid
+ * only in the transaction that created it.
+ */
+public final class UserTaskPermissions {
+
+    private final TaskEntity task;
+    private final Actor actor;
+    private final TaskAssignment assignment;
+    private final Optional<CaseEntity> file;
+    private final ActorAuthority authority;
+    private final List<WorkScope> workScopes;
+    private final SeparationOfDutiesCheck separation;
+
+    /** @param assignment the task's current assignment, or the one before a change */
+    UserTaskPermissions(TaskEntity task, TaskAssignment assignment, Actor actor) {
+        this.task = task;
+        this.actor = actor;
+        this.assignment = assignment;
+        this.file = new CaseRepository(TaskAuthorizationSession.connection())
+                .findByRoot(task.getExecution().getRootProcessInstanceId());
+        this.authority = ActorAuthority.of(actor);
+        this.workScopes = isRecused(actor) ? List.of() : authority.workScopesFor(assignment, file);
+        this.separation = new SeparationOfDutiesCheck(task.getExecution());
+    }
+
+    public static UserTaskPermissions of(TaskEntity task, Actor actor) {
+        return new UserTaskPermissions(task, UserTaskGuard.assignmentOf(task), actor);
+    }
+
+    /** @return empty if no such task is open */
+    public static Optional<UserTaskPermissions> of(String taskId, Actor actor) {
+        return Optional.ofNullable(Context.getCommandContext().getTaskManager().findTaskById(taskId))
+                .filter(task -> task.getExecution() != null)
+                .map(task -> of(task, actor));
+    }
+
+    public TaskAssignment assignment() {
+        return assignment;
+    }
+
+    /** Returns whether the user is a candidate, in person or as a substitute. */
+    public boolean canSee() {
+        return !workScopes.isEmpty();
+    }
+
+    /**
+     * Returns whether the user is a candidate and not excluded by separation of duties. Only such tasks open
+     * automatically.
+     */
+    public boolean canClaim() {
+        return canSee() && !isExcluded(requireWorkScope());
+    }
+
+    /** Returns whether the user is the assignee or substitutes for them. */
+    public boolean isAssignee() {
+        return assignment.isAssignedTo(actor) || assignment.assignee().flatMap(this::findSubstituteWorkScope).isPresent();
+    }
+
+    /** Returns whether the user may reassign the task from another assignee. */
+    public boolean canReassign() {
+        return actor.hasRole(Role.ADMINISTRATOR)
+                || actor.hasRole(Role.SUPERVISOR) && ActorAuthority.qualifies(authority.own(), assignment, file);
+    }
+
+    public boolean isOwnCase() {
+        return ActorAuthority.isApplicant(actor.personId(), file);
+    }
+
+    /**
+     * Returns the work scope in which the user acts: the assignee's, or else the first that is not excluded.
+     *
+     * @throws NotPermitted if the user is not a candidate
+     */
+    public WorkScope requireWorkScope() {
+        if (workScopes.isEmpty()) {
+            throw isRecused(actor) && !authority.workScopesFor(assignment, file).isEmpty()
+                    ? new NotPermitted("rating.recused", Map.of())
+                    : rejection(authority, assignment, file);
+        }
+        return isAssignee() || workScopes.size() == 1
+                ? workScopes.getFirst()
+                : workScopes.stream().filter(workScope -> !isExcluded(workScope)).findFirst().orElse(workScopes.getFirst());
+    }
+
+    /** Returns the reason why none of the user's work scopes qualifies. */
+    static NotPermitted rejection(ActorAuthority authority, TaskAssignment assignment, Optional<CaseEntity> file) {
+        Actor actor = authority.actor();
+        if (assignment.groups().isEmpty()) {
+            return new NotPermitted("task.other-person", Map.of());
+        }
+        if (Collections.disjoint(TaskAssignment.departments(actor), assignment.groups())) {
+            return new NotPermitted("task.other-department", Map.of("group", assignment.group()));
+        }
+        if (ActorAuthority.isApplicant(actor.personId(), file)) {
+            return new NotPermitted("task.own-case", Map.of());
+        }
+        return Collections.disjoint(authority.own().groups(), assignment.groups())
+                ? new NotPermitted("task.other-position", Map.of())
+                : new NotPermitted("task.other-jurisdiction", Map.of());
+    }
+
+    /** Returns the absent person's work scope, if it qualifies the user for the task. */
+    Optional<WorkScope> findSubstituteWorkScope(String absent) {
+        return workScopes.stream()
+                .filter(workScope -> workScope != authority.own() && workScope.personId().equals(absent))
+                .findFirst();
+    }
+
+    /** @throws NotPermitted if the user's own work scope does not qualify */
+    WorkScope requireOwnWorkScope() {
+        if (!workScopes.contains(authority.own())) {
+            throw rejection(authority, assignment, file);
+        }
+        return authority.own();
+    }
+
+    private boolean isRecused(Actor person) {
+        return file.filter(found -> new CaseRepository(TaskAuthorizationSession.connection()).isRecused(found, person))
+                .isPresent();
+    }
+
+    private boolean isExcluded(WorkScope workScope) {
+        return isExcluded(actor.personId()) || isExcluded(workScope.personId());
+    }
+
+    private boolean isExcluded(String personId) {
+        return separation.excludes(task.getTaskDefinitionKey(), personId);
+    }
+
+    /** @throws NotPermitted if the user, or the person they substitute for, performed a separated step */
+    void requireNotExcluded(WorkScope workScope) {
+        separation.requireNotExcluded(task.getTaskDefinitionKey(), actor.personId(), workScope.personId());
+    }
+
+    /** Returns the reason why the task cannot be assigned to this staff member; empty if it can. */
+    public Optional<NotPermitted> validateAssignee(Member colleague) {
+        return ActorAuthority.qualifies(ActorAuthority.workScopeOf(colleague, Set.of()), assignment, file) && !isRecused(colleague.account())
+                ? validateAssignee(colleague.personId())
+                : Optional.of(new NotPermitted("task.colleague-unfit", Map.of()));
+    }
+
+    /** Checks only separation of duties, which needs no staff record. */
+    Optional<NotPermitted> validateAssignee(String personId) {
+        return isExcluded(personId) ? Optional.of(new NotPermitted("task.colleague-barred", Map.of())) : Optional.empty();
+    }
+}

@@ -1,0 +1,140 @@
+package org.chancery.engine.task;
+
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.UserTaskService.Task;
+import org.chancery.engine.persistence.CaseEntity;
+import org.chancery.engine.persistence.CaseRepository;
+import org.chancery.engine.persistence.TaskAssignmentRepository;
+import org.chancery.engine.persistence.WorkScope;
+import org.chancery.engine.identity.TaskAssignment;
+import org.operaton.bpm.engine.ProcessEngine;
+import org.operaton.bpm.engine.runtime.ProcessInstance;
+import org.operaton.bpm.engine.task.TaskQuery;
+
+/**
+ * Lists the tasks available to a user. Results may be stale, so the {@link UserTaskGuard} checks each command again.
+ */
+final class UserTaskQuery {
+
+    private final ProcessEngine engine;
+
+    UserTaskQuery(ProcessEngine engine) {
+        this.engine = engine;
+    }
+
+    /** Returns up to {@link UserTaskService#MAX_RESULTS} tasks, most urgent first. */
+    List<Task> list(Connection connection, Actor actor) {
+        return fetch(connection, actor, candidateQuery(actor));
+    }
+
+    /** Returns the user's tasks in one case. */
+    List<Task> list(Connection connection, Actor actor, CaseEntity file) {
+        return fetch(connection, actor, candidateQuery(actor).processInstanceIdIn(processInstanceIds(file)));
+    }
+
+    private TaskQuery candidateQuery(Actor actor) {
+        List<WorkScope> workScopes = ActorAuthority.of(actor).workScopes();
+        TaskQuery query = engine.getTaskService().createTaskQuery().or();
+        query.taskAssigneeIn(workScopes.stream().map(WorkScope::personId).toArray(String[]::new));
+        query.taskCandidateUser(actor.personId());
+        Set<String> departments =
+                workScopes.stream().flatMap(workScope -> workScope.groups().stream()).collect(Collectors.toSet());
+        if (!departments.isEmpty()) {
+            query.taskCandidateGroupIn(List.copyOf(departments));
+        }
+        return query.endOr();
+    }
+
+    /** Returns the root process instance and all called instances. */
+    private String[] processInstanceIds(CaseEntity file) {
+        return Stream.concat(
+                        Stream.of(file.rootId()),
+                        engine
+                                .getRuntimeService()
+                                .createProcessInstanceQuery()
+                                .rootProcessInstanceId(file.rootId())
+                                .list()
+                                .stream()
+                                .map(ProcessInstance::getId))
+                .toArray(String[]::new);
+    }
+
+    private List<Task> fetch(Connection connection, Actor actor, TaskQuery query) {
+        query.orderByDueDate()
+                .asc()
+                .orderByTaskCreateTime()
+                .asc()
+                .orderByTaskId()
+                .asc();
+        List<Task> inbox = new ArrayList<>();
+        List<org.operaton.bpm.engine.task.Task> page;
+        int offset = 0;
+        do {
+            page = query.listPage(offset, UserTaskService.MAX_RESULTS);
+            offset += page.size();
+            Map<String, CaseEntity> cases = casesByInstance(connection, page);
+            Map<String, TaskAssignment> assignments = new TaskAssignmentRepository(connection).findAll(page);
+            for (org.operaton.bpm.engine.task.Task task : page) {
+                Optional<CaseEntity> file = Optional.ofNullable(cases.get(task.getProcessInstanceId()));
+                // A task completed concurrently has no candidates left.
+                TaskAssignment assignment = assignments.get(task.getId());
+                if (inbox.size() < UserTaskService.MAX_RESULTS && canClaim(actor, assignment, file)) {
+                    inbox.add(toTask(task, assignment, file));
+                }
+            }
+        } while (page.size() == UserTaskService.MAX_RESULTS && inbox.size() < UserTaskService.MAX_RESULTS);
+        inbox.sort(UserTaskService.MOST_URGENT_FIRST);
+        return List.copyOf(inbox);
+    }
+
+    static boolean canClaim(Actor actor, TaskAssignment assignment, Optional<CaseEntity> file) {
+        return !ActorAuthority.of(actor).workScopesFor(assignment, file).isEmpty();
+    }
+
+    private Map<String, CaseEntity> casesByInstance(Connection connection, List<org.operaton.bpm.engine.task.Task> tasks) {
+        Set<String> instances = tasks.stream()
+                .map(org.operaton.bpm.engine.task.Task::getProcessInstanceId)
+                .collect(Collectors.toSet());
+        if (instances.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, String> roots =
+                engine.getRuntimeService().createProcessInstanceQuery().processInstanceIds(instances).list().stream()
+                        .collect(Collectors.toMap(
+                                ProcessInstance::getProcessInstanceId, ProcessInstance::getRootProcessInstanceId));
+        Map<String, CaseEntity> byRoot = new CaseRepository(connection)
+                .findByRoots(Set.copyOf(roots.values())).stream()
+                        .collect(Collectors.toMap(CaseEntity::rootId, Function.identity()));
+        Map<String, CaseEntity> cases = new HashMap<>();
+        roots.forEach(
+                (instance, root) -> Optional.ofNullable(byRoot.get(root)).ifPresent(file -> cases.put(instance, file)));
+        return cases;
+    }
+
+    static Task toTask(org.operaton.bpm.engine.task.Task task, TaskAssignment assignment, Optional<CaseEntity> file) {
+        return new Task(
+                task.getId(),
+                Optional.ofNullable(task.getName()).orElse(task.getTaskDefinitionKey()),
+                task.getProcessDefinitionId(),
+                task.getTaskDefinitionKey(),
+                file.map(CaseEntity::number).orElse(""),
+                file.map(CaseEntity::service).orElse(""),
+                file.map(CaseEntity::title).orElse(""),
+                assignment.group(),
+                Optional.ofNullable(task.getAssignee()),
+                task.getCreateTime().toInstant(),
+                Optional.ofNullable(task.getDueDate()).map(Date::toInstant));
+    }
+}

@@ -1,0 +1,331 @@
+package org.chancery.engine.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.UserTaskService;
+import org.chancery.engine.identity.CommandIdContext;
+import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.engine.fixtures.InMemoryLedger;
+import org.chancery.engine.fixtures.FakeClusterMessaging;
+import org.chancery.ledger.AppendResult;
+import org.chancery.ledger.LedgerEntry;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests command forwarding with lost responses, leader failures and delayed messages. */
+class LeaderForwarderTest {
+
+    private static final Actor CLERK = new Actor("p-1", "amr", Set.of(Actor.Role.CLERK), Set.of("amr"));
+
+    /** The ledger's initial term. */
+    private static final long TERM = 1;
+
+    private static final EngineCommand CLAIM = new EngineCommand.Claim(CLERK, "t-1");
+
+    private final InMemoryLedger ledger = new InMemoryLedger();
+    private final List<String> claimed = new ArrayList<>();
+    private boolean open = true;
+    private Supplier<RuntimeException> failure = () -> null;
+
+    /** A fake task service whose claims append a record, as the commit gate would. */
+    private final UserTaskService tasks = (UserTaskService) Proxy.newProxyInstance(
+            getClass().getClassLoader(), new Class<?>[] {UserTaskService.class}, (proxy, method, args) -> {
+                claimed.add((String) args[1]);
+                UUID id = CommandIdContext.next().orElseThrow();
+                ledger.append(new LedgerEntry(id, "{}".getBytes(StandardCharsets.UTF_8), new byte[0]), 1);
+                CommandIdContext.markCommitted(id);
+                RuntimeException thrown = failure.get();
+                if (thrown != null) {
+                    throw thrown;
+                }
+                return null;
+            });
+
+    private final IdempotentCommandExecutor leader = new IdempotentCommandExecutor(services(tasks), ledger, () -> open);
+
+    private static EngineServices services(UserTaskService tasks) {
+        return new EngineServices(null, null, tasks, null, null, null, null, null, null, null, null, null, Optional.empty());
+    }
+
+    /** A standby member. Each request uses the next queued connection. */
+    private final class Standby extends FakeClusterMessaging {
+        private final Deque<UnaryOperator<byte[]>> connections = new ArrayDeque<>();
+        private Duration lastTimeout = Duration.ZERO;
+
+        Standby() {
+            super("voter-2", new HashMap<>());
+        }
+
+        @Override
+        public byte[] request(String member, String topic, byte[] payload, Duration timeout) {
+            lastTimeout = timeout;
+            return connections.size() > 1
+                    ? connections.poll().apply(payload)
+                    : connections.element().apply(payload);
+        }
+    }
+
+    /** Appends a barrier, as every leader does before executing commands. */
+    @BeforeEach
+    void open() {
+        ledger.append(new LedgerEntry(UUID.randomUUID(), "{}".getBytes(StandardCharsets.UTF_8), new byte[0]), TERM);
+    }
+
+    private static byte[] failConnection() {
+        throw new LedgerException.Unavailable("the connection broke", null);
+    }
+
+    private LeaderForwarder forwarder(Standby members) {
+        return new LeaderForwarder(members, leader, new Replay(false, true));
+    }
+
+    private record Replay(boolean hasDiverged, boolean keepsUp) implements ClusteredServices.Replay {
+        @Override
+        public boolean await(long size) {
+            return keepsUp;
+        }
+    }
+
+    /** Otherwise a user would not find the case they submitted on this node, and would submit it again. */
+    @Test
+    void nodeWhoseReplayHasStoppedSendsNothing() {
+        Standby members = new Standby();
+        members.connections.add(leader::handleRequest);
+
+        assertThatThrownBy(() -> new LeaderForwarder(members, leader, new Replay(true, false)).execute(CLAIM))
+                .isInstanceOf(EngineException.Diverged.class);
+        assertThat(claimed).isEmpty();
+    }
+
+    @Test
+    void nodeThatCannotShowWhatWasDoneSaysSoAndDoesNotDoItAgain() {
+        Standby members = new Standby();
+        members.connections.add(leader::handleRequest);
+
+        assertThatThrownBy(() -> new LeaderForwarder(members, leader, new Replay(false, false)).execute(CLAIM))
+                .isInstanceOf(EngineException.UnknownOutcome.class);
+        assertThat(claimed).containsExactly("t-1");
+    }
+
+    @Test
+    void callerAtAStandbyReceivesTheLeaf() {
+        Standby members = new Standby();
+        List<AppendResult> appended = new ArrayList<>();
+        members.connections.add(payload ->
+                CompletableFuture.supplyAsync(() -> leader.handleRequest(payload)).join());
+
+        RequestTraceContext.start("4bf92f3577b34da6a3ce929d0e0e4736", appended::add);
+        try {
+            forwarder(members).execute(CLAIM);
+        } finally {
+            RequestTraceContext.end();
+        }
+
+        assertThat(appended).extracting(AppendResult::index).containsExactly(1L);
+    }
+
+    @Test
+    void answerThatWasLostIsGivenByTheNextLeaderAndNothingIsDoneAgain() {
+        Standby members = new Standby();
+        members.connections.add(payload -> {
+            leader.handleRequest(payload);
+            return failConnection();
+        });
+        members.connections.add(leader::handleRequest);
+        forwarder(members).execute(CLAIM);
+        assertThat(claimed).containsExactly("t-1");
+    }
+
+    @Test
+    void commandThatNeverArrivedIsDoneByTheNextLeader() {
+        Standby members = new Standby();
+        members.connections.add(payload -> failConnection());
+        members.connections.add(leader::handleRequest);
+        forwarder(members).execute(CLAIM);
+        assertThat(claimed).containsExactly("t-1");
+    }
+
+    /** A paused or partitioned leader does not close its connections. */
+    @Test
+    void timeoutLeavesTimeToRetryOnTheNextLeader() {
+        Standby members = new Standby();
+        members.connections.add(leader::handleRequest);
+        forwarder(members).execute(CLAIM);
+        assertThat(members.lastTimeout.multipliedBy(3)).isLessThan(LeaderForwarder.RETRY_TIMEOUT);
+    }
+
+    /** The sender has since retried on the next leader, which may have rejected the command. */
+    @Test
+    void commandFromAnEarlierTermIsNotExecuted() {
+        byte[] late = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM - 1);
+        assertThatThrownBy(() -> CommandCodec.decodeResponse(leader.handleRequest(late))).isInstanceOf(EngineException.NotCurrent.class);
+        assertThat(claimed).isEmpty();
+    }
+
+    /** Two transactions for one record would leave changes in the database that are not in the ledger. */
+    @Test
+    void messageThatComesLateChangesNothing() {
+        byte[] request = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM);
+        leader.handleRequest(request);
+        leader.handleRequest(request);
+        assertThat(claimed).containsExactly("t-1");
+        assertThat(ledger.head().size()).isEqualTo(2);
+    }
+
+    /** A new leader's state is unreliable until it has resolved earlier outcomes. */
+    @Test
+    void leaderWhoseGateIsClosedDoesNothing() {
+        open = false;
+        byte[] response = leader.handleRequest(CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM));
+        assertThatThrownBy(() -> CommandCodec.decodeResponse(response)).isInstanceOf(EngineException.NotCurrent.class);
+        assertThat(claimed).isEmpty();
+    }
+
+    /** If a node stops during a command, the outcome is unknown. */
+    @Test
+    void failureOfAStoppingNodeIsNotFinal() {
+        failure = () -> {
+            open = false;
+            return new EngineException.Failed("the pool is closed", null);
+        };
+        byte[] request = CommandCodec.encode(new CommandCodec.Request(UUID.randomUUID(), CLAIM), TERM);
+        byte[] response = leader.handleRequest(request);
+        assertThatThrownBy(() -> CommandCodec.decodeResponse(response)).isInstanceOf(EngineException.UnknownOutcome.class);
+        open = true;
+        assertThat(CommandCodec.decodeResponse(leader.handleRequest(request)).size()).isEqualTo(2);
+        assertThat(claimed).containsExactly("t-1");
+    }
+
+    /** The gate stays open briefly. Reporting failure for a committed command would make the caller repeat it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"find", "append", "head"})
+    void leaderWhoseVoterStopsLeavesTheAnswerToTheNext(String stopsAt) {
+        Supplier<RuntimeException> stop = () -> {
+            ledger.quorum(false);
+            return new LedgerException.Unavailable("Voter voter-1 is stopped", null);
+        };
+        Ledger stopping = (Ledger) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Ledger.class}, (proxy, method, args) -> {
+                    if (method.getName().equals(stopsAt)) {
+                        throw stop.get();
+                    }
+                    return method.invoke(ledger, args);
+                });
+        failure = () -> stopsAt.equals("append") ? new EngineException.Failed("in the engine", stop.get()) : null;
+        Standby members = new Standby();
+        members.connections.add(new IdempotentCommandExecutor(services(tasks), stopping, () -> true)::handleRequest);
+        members.connections.add(payload -> {
+            ledger.quorum(true);
+            return leader.handleRequest(payload);
+        });
+
+        forwarder(members).execute(CLAIM);
+
+        assertThat(claimed).containsExactly("t-1");
+    }
+
+    /** Its gate is still open, but the next leader may have reassigned or released the task. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void leaderThatIsCutOffAnswersNothingFromItsOwnRows(boolean heldByAnother) {
+        UserTaskService reading = (UserTaskService) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {UserTaskService.class}, (proxy, method, args) -> {
+                    if (heldByAnother) {
+                        throw new EngineException.AlreadyDone("task.held", Map.of());
+                    }
+                    return null;
+                });
+        ledger.members(new Standby());
+        IdempotentCommandExecutor partitioned = new IdempotentCommandExecutor(services(reading), ledger, () -> true);
+
+        assertThatThrownBy(() -> partitioned.execute(new CommandCodec.Request(UUID.randomUUID(), CLAIM), true))
+                .isInstanceOf(EngineException.NotCurrent.class);
+    }
+
+    static Stream<RuntimeException> failuresAfterTheRecord() {
+        return Stream.of(
+                new EngineException.NoQuorum(null),
+                new EngineException.Failed("what was done could not be read", null),
+                new IllegalStateException("a fault of the program"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failuresAfterTheRecord")
+    void committedCommandIsNeverReportedAsUnchanged(RuntimeException thrown) {
+        failure = () -> thrown;
+
+        assertThatThrownBy(() -> leader.execute(new CommandCodec.Request(UUID.randomUUID(), CLAIM), true))
+                .isInstanceOf(EngineException.UnknownOutcome.class);
+    }
+
+    @Test
+    void rejectionIsReturnedImmediatelyAndUnchanged() {
+        failure = () -> new EngineException.AlreadyDone(
+                "task.done", Map.of("by", "p-2", "at", Instant.parse("2026-12-18T08:00:00Z")));
+        Standby members = new Standby();
+        members.connections.add(leader::handleRequest);
+        assertThatThrownBy(() -> forwarder(members).execute(CLAIM))
+                .isInstanceOfSatisfying(EngineException.AlreadyDone.class, rejection -> {
+                    assertThat(rejection.code()).isEqualTo("task.done");
+                    assertThat(rejection.details())
+                            .containsEntry("by", "p-2")
+                            .containsEntry("at", Instant.parse("2026-12-18T08:00:00Z"));
+                });
+    }
+
+    @Test
+    void everyCommandAndErrorSurvivesEncoding() {
+        List<EngineException> rejections = List.of(
+                new EngineException.NoQuorum(null),
+                new EngineException.NotCurrent(null),
+                new EngineException.Diverged(null),
+                new EngineException.DiskFull(null),
+                new EngineException.UnknownOutcome(UUID.randomUUID(), null),
+                new EngineException.NotPermitted("erasure.held", Map.of("cases", "A, B")),
+                new EngineException.NotFound("case", "EST-1"),
+                new EngineException.InvalidInput(
+                        List.of(new EngineException.InvalidInput.Problem("name", "field.too-long", Map.of("max", 20)))),
+                new EngineException.ModelRefused(List.of(new EngineException.ModelRefused.Finding(
+                        "a.bpmn", "task", "model.script", Map.of("kind", "groovy")))),
+                EngineException.Failed.tooLarge(null));
+        for (EngineException rejection : rejections) {
+            assertThatThrownBy(() -> CommandCodec.decodeResponse(CommandCodec.encode(rejection)))
+                    .isExactlyInstanceOf(rejection.getClass())
+                    .isInstanceOfSatisfying(EngineException.class, decoded -> {
+                        assertThat(decoded.code()).isEqualTo(rejection.code());
+                        assertThat(decoded.details()).isEqualTo(rejection.details());
+                    });
+        }
+        EngineCommand complete = new EngineCommand.Complete(
+                CLERK,
+                "t",
+                Map.of("verdict", "grant", "amount", 12, "share", 0.5, "holders", List.of(Map.of("a", true))));
+        CommandCodec.Request request = new CommandCodec.Request(UUID.randomUUID(), complete);
+        assertThat(CommandCodec.decodeRequest(CommandCodec.encode(request, TERM))).isEqualTo(request);
+    }
+}

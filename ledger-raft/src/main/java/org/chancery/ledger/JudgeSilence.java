@@ -1,9 +1,0 @@
-package org.chancery.ledger;
-
-/**
- * The reason a witness issues no new conformance statements. Earlier statements remain valid for their tree heads.
- *
- * @param why one English sentence or the type of failure; details are in the node's log
- * @param lasting whether the checker has stopped until the node restarts; otherwise it retries automatically
- */
-public record JudgeSilence(String why, boolean lasting) {}

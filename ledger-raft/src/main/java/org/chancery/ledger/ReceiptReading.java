@@ -1,0 +1,13 @@
+package org.chancery.ledger;
+
+import java.time.Instant;
+
+/**
+ * A device reading as it appears in a receipt. The format is described in {@code org.chancery.ledger.verify}.
+ *
+ * @param at time by the device's clock
+ * @param value a number or text, in display form
+ * @param sequence sequence number of the device message that carried it
+ * @param quality {@code trusted}, or the reason it is not
+ */
+public record ReceiptReading(String device, String attribute, Instant at, String value, long sequence, String quality) {}

@@ -1,0 +1,25 @@
+package org.chancery.ledger.raft;
+
+import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.chancery.ledger.log.LogStore;
+
+/** Applies membership and log key changes from the log on a cluster node. */
+record ClusterLogObserver(DefaultClusterMembership nodes, ClusterLogKeyManager keys) implements LogObserver {
+
+    @Override
+    public void onOpen(LogStore store) {
+        keys.onOpen(store);
+    }
+
+    @Override
+    public void onEntry(long index, UUID id, byte[] publicPart) {
+        keys.onEntry(index, id, publicPart);
+        nodes.onEntry(publicPart);
+    }
+
+    @Override
+    public void onConfiguration(RaftConfigurationProto voters) {
+        nodes.onConfiguration(voters);
+    }
+}

@@ -1,0 +1,206 @@
+package org.chancery.ledger.raft;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The files of one voter. All are owner-only on file systems that support it.
+ *
+ * @param root {@code data/voter-N}
+ */
+record VoterDirectory(Path root) {
+
+    /** Raft's log and votes; the log is purged once the store has its entries. */
+    Path raft() {
+        return root.resolve("raft");
+    }
+
+    /**
+     * Marks that this voter is bootstrapping its cluster, so it may vote with an empty directory. It is stored with the
+     * Raft votes, so moving those away removes it too, and the voter then learns the group from the leader.
+     */
+    Path bootstrapMarker() {
+        return raft().resolve("founding");
+    }
+
+    /** Ends the bootstrap once the groups have leaders. From then on, an empty directory means lost data. */
+    void clearBootstrapMarker() {
+        try {
+            Files.deleteIfExists(bootstrapMarker());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The permanent log. */
+    Path store() {
+        return root.resolve("store");
+    }
+
+    /** Returns whether a store was ever opened here. */
+    boolean hasStore() {
+        return Files.exists(store().resolve("journal"));
+    }
+
+    /** The side ledgers, one directory each; see {@link SideLedgerDirectory}. */
+    Path sideLedgers() {
+        return root.resolve("sides");
+    }
+
+    /** The directory for Raft groups that this voter has left. */
+    Path removedGroups() {
+        return root.resolve("removed");
+    }
+
+    /** The side ledger tracking progress; see {@link SideLedgerProgress}. */
+    Path progressFile() {
+        return sideLedgers().resolve("main.followed");
+    }
+
+    void deleteProgressFile() {
+        try {
+            Files.deleteIfExists(progressFile());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Path keys() {
+        return root.resolve("keys");
+    }
+
+    /** The log key file with this name. */
+    Path logKey(String file) {
+        return keys().resolve(file);
+    }
+
+    /** The index of the log's key entries. */
+    Path keyEntries() {
+        return root.resolve("key-entries");
+    }
+
+    Path memberKey() {
+        return keys().resolve("member.p12");
+    }
+
+    Path groupKeys() {
+        return keys().resolve("group.keys");
+    }
+
+    Path subjectsDirectory() {
+        return root.resolve("persons");
+    }
+
+    /** Snapshot of the subject keys. */
+    Path subjectKeys() {
+        return subjectsDirectory().resolve("keys");
+    }
+
+    Path address() {
+        return root.resolve("raft.address");
+    }
+
+    Path checkpoint() {
+        return root.resolve("checkpoint");
+    }
+
+    /** Creates any missing directories. */
+    void create() {
+        createOwnerOnly(root, raft(), store(), keys(), subjectsDirectory(), sideLedgers());
+    }
+
+    /** Creates the directories if missing and makes them owner-only. List parents before children. */
+    static void createOwnerOnly(Path... directories) {
+        try {
+            for (Path directory : directories) {
+                Files.createDirectories(directory);
+                setPermissions(directory, "rwx------");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Restricts files written with default permissions, so that copies of them are restricted too. */
+    static void makeOwnerOnly(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                setPermissions(file, "rw-------");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static Optional<byte[]> read(Path file) {
+        try {
+            return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Atomically replaces a small owner-only file. */
+    static void write(Path file, byte[] content) {
+        write(file, content, false);
+    }
+
+    /** Like {@link #write}, and durable on return. */
+    static void writeDurably(Path file, byte[] content) {
+        write(file, content, true);
+    }
+
+    /** Like {@link #writeDurably}, but world-readable. */
+    static void writePublic(Path file, byte[] content) {
+        writeDurably(file, content);
+        try {
+            setPermissions(file, "rw-r--r--");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void write(Path file, byte[] content, boolean sync) {
+        Path temp = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.deleteIfExists(temp);
+            Files.createFile(temp);
+            setPermissions(temp, "rw-------");
+            try (var out = new java.io.FileOutputStream(temp.toFile())) {
+                out.write(content);
+                if (sync) {
+                    out.getFD().sync();
+                }
+            }
+            Files.move(temp, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            if (sync) {
+                syncDirectory(file.toAbsolutePath().getParent());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void syncDirectory(Path directory) throws IOException {
+        try (var channel = java.nio.channels.FileChannel.open(directory)) {
+            channel.force(true);
+        }
+    }
+
+    private static void setPermissions(Path path, String permissions) throws IOException {
+        if (isPosix(path)) {
+            Files.setPosixFilePermissions(path, Set.copyOf(PosixFilePermissions.fromString(permissions)));
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+}

@@ -1,0 +1,25 @@
+package org.chancery.ledger.verify;
+
+/** A verification could not be performed. The reason is a message bundle key. */
+final class CannotVerifyException extends Exception {
+
+    private static final long serialVersionUID = 1;
+
+    private final String key;
+    private final transient Object[] values;
+
+    CannotVerifyException(String key, Object... values) {
+        super(key);
+        this.key = key;
+        this.values = values;
+    }
+
+    String key() {
+        return key;
+    }
+
+    /** Returns the localised reason. */
+    String describe(VerifierMessages messages) {
+        return messages.format(key, values);
+    }
+}

@@ -1,0 +1,254 @@
+package org.chancery.ledger.verify;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.verify.ConformanceStatementVerifier.Outcome;
+
+/**
+ * {@code verify STATEMENT [--findings LIST] [--entry N] [--key VKEY | --key-file FILE] [--model FILE]}: verifies a
+ * witness's conformance statement offline. {@code --model} gives a BPMN file for element names. By default it trusts
+ * the keys in {@code ./data/sealing.policy}; see {@link ConformanceKeyParser}.
+ *
+ * <p>Exit codes: 0 authentic, with no findings (for the zero-based entry N); 1 not authentic, or entry N is not
+ * covered; 2 could not be checked; 3 authentic, with deviations or unchecked entries.
+ */
+final class VerifyStatementCommand {
+
+    static final Path DEFAULT_KEYS = Path.of("data", "sealing.policy");
+
+    private static final int CONFORMANT = 0;
+    private static final int NOT_VALID = 1;
+    private static final int NOT_CHECKED = 2;
+    private static final int HAS_FINDINGS = 3;
+
+    private static final String FINDINGS = "--findings";
+    private static final String ENTRY = "--entry";
+    private static final byte[] HEADER = ConformanceNote.FIRST_LINE.getBytes(StandardCharsets.US_ASCII);
+
+    private final VerifierMessages messages;
+    private final PrintStream out;
+    private final PrintStream err;
+
+    VerifyStatementCommand(VerifierMessages messages, PrintStream out, PrintStream err) {
+        this.messages = messages;
+        this.out = out;
+        this.err = err;
+    }
+
+    private static final class Request {
+        private Optional<Path> file = Optional.empty();
+        private Optional<Path> findings = Optional.empty();
+        private OptionalLong entry = OptionalLong.empty();
+        private Optional<String> key = Optional.empty();
+        private Optional<Path> keyFile = Optional.empty();
+        private Optional<Path> model = Optional.empty();
+    }
+
+    /** Returns whether the arguments refer to a statement, by their options or the first file's header. */
+    static boolean appliesTo(Path directory, List<String> arguments) {
+        if (arguments.contains(FINDINGS) || arguments.contains(ENTRY)) {
+            return true;
+        }
+        Iterator<String> rest = arguments.iterator();
+        while (rest.hasNext()) {
+            String argument = rest.next();
+            if (!argument.startsWith("-")) {
+                return hasHeader(directory.resolve(argument));
+            }
+            if (rest.hasNext()) {
+                rest.next();
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasHeader(Path file) {
+        try (var in = Files.newInputStream(file)) {
+            return Arrays.equals(in.readNBytes(HEADER.length), HEADER);
+        } catch (IOException e) {
+            return false; // reported when the file is next read
+        }
+    }
+
+    int run(Path directory, List<String> arguments) {
+        try {
+            Request request = parseArguments(arguments);
+            List<VerifierKey> trusted = loadKeys(directory, request);
+            byte[] statement = read(directory.resolve(request.file.orElseThrow()), ConformanceStatementVerifier.MAX_BYTES);
+            Optional<byte[]> list = Optional.empty();
+            if (request.findings.isPresent()) {
+                list = Optional.of(read(directory.resolve(request.findings.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES));
+            }
+            ModelElementNames model = loadModel(directory, request);
+            Outcome outcome = new ConformanceStatementVerifier(trusted).verify(statement, list);
+            if (outcome instanceof Outcome.Genuine genuine) {
+                return printResult(genuine, request.entry, model);
+            }
+            out.println(rejectionMessage(outcome));
+            return NOT_VALID;
+        } catch (CannotVerifyException e) {
+            err.println(e.describe(messages));
+            if (e.key().equals("error.option")) {
+                err.println(messages.format("statement.usage", DEFAULT_KEYS));
+            }
+            return NOT_CHECKED;
+        }
+    }
+
+    private String rejectionMessage(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Altered(String signer) -> messages.format("statement.altered", signer);
+            case Outcome.OtherList(ConformanceNote note) ->
+                messages.format("statement.other-list", note.deviations(), note.unchecked());
+            case Outcome.UnknownSigner(String name) ->
+                messages.format("unknown", name) + "\n" + messages.format("statement.unknown");
+            case Outcome.Malformed(boolean list, int line, FormatError error) ->
+                messages.format(list ? "statement.no-list" : "statement.malformed", line, messages.format("flaw." + error));
+            case Outcome.Genuine genuine -> throw new IllegalStateException("not a rejection");
+        };
+    }
+
+    private int printResult(Outcome.Genuine genuine, OptionalLong entry, ModelElementNames model) {
+        ConformanceNote note = genuine.note();
+        long size = note.head().size();
+        boolean allConformant = note.deviations() + note.unchecked() == 0;
+        out.println(messages.format(allConformant ? "statement.all" : "statement.but", size, note.deviations(), note.unchecked()));
+        out.println(messages.format("statement.by", genuine.signer().name(), messages.formatTime(note.at())));
+        if (entry.isPresent() && entry.getAsLong() >= size) {
+            out.println(messages.format("statement.beyond", entry.getAsLong(), size));
+            return NOT_VALID;
+        }
+        List<ConformanceFinding> listed = genuine.findings().orElse(List.of()).stream()
+                .filter(one -> entry.isEmpty() || leaf(one) == entry.getAsLong())
+                .toList();
+        boolean unknown = genuine.findings().isEmpty() && !allConformant;
+        if (unknown) {
+            out.println(messages.format("statement.list-wanted"));
+        } else if (entry.isPresent()) {
+            out.println(messages.format(listed.isEmpty() ? "statement.entry.none" : "statement.entry", entry.getAsLong()));
+        }
+        listed.forEach(one -> printFinding(one, model));
+        out.println();
+        out.println(messages.format("proof"));
+        printDetail("proof.origin", note.origin());
+        printDetail("proof.size", size);
+        printDetail("proof.root", note.head().root());
+        printDetail("statement.digest", note.findings());
+        printDetail("statement.signer", genuine.signer().text());
+        return unknown || !listed.isEmpty() ? HAS_FINDINGS : CONFORMANT;
+    }
+
+    /** Prints the signed line, then the element's name from the model, which the statement does not prove. */
+    private void printFinding(ConformanceFinding one, ModelElementNames model) {
+        out.println("  " + VerifierMessages.sanitize(FindingListCodec.format(List.of(one)).strip()));
+        String element = element(one);
+        model.name(element).ifPresent(name -> out.println("    " + messages.format("statement.named", element, name)));
+    }
+
+    private static long leaf(ConformanceFinding one) {
+        return switch (one) {
+            case ConformanceFinding.Deviation deviation -> deviation.leaf();
+            case ConformanceFinding.Unchecked unchecked -> unchecked.leaf();
+            case ConformanceFinding.Recorded recorded -> recorded.leaf();
+            case ConformanceFinding.Conformant() -> throw new IllegalStateException("conformant entries are not listed");
+        };
+    }
+
+    private static String element(ConformanceFinding one) {
+        return switch (one) {
+            case ConformanceFinding.Deviation deviation -> deviation.element();
+            case ConformanceFinding.Recorded recorded -> recorded.element();
+            case ConformanceFinding.Unchecked unchecked -> "";
+            case ConformanceFinding.Conformant() -> "";
+        };
+    }
+
+    private void printDetail(String key, Object value) {
+        out.println("  " + messages.format(key) + ": " + VerifierMessages.sanitize(value.toString()));
+    }
+
+    private static Request parseArguments(List<String> arguments) throws CannotVerifyException {
+        Request request = new Request();
+        Iterator<String> rest = arguments.iterator();
+        while (rest.hasNext()) {
+            String argument = rest.next();
+            if (!argument.startsWith("-") && request.file.isEmpty()) {
+                request.file = Optional.of(Path.of(argument));
+            } else if (argument.startsWith("--") && rest.hasNext()) {
+                applyOption(request, argument, rest.next());
+            } else {
+                throw new CannotVerifyException("error.option", argument);
+            }
+        }
+        if (request.file.isEmpty()) {
+            throw new CannotVerifyException("error.option", "");
+        }
+        return request;
+    }
+
+    private static void applyOption(Request request, String option, String value) throws CannotVerifyException {
+        switch (option) {
+            case FINDINGS -> request.findings = Optional.of(Path.of(value));
+            case ENTRY -> {
+                request.entry = CanonicalParser.number(value);
+                if (request.entry.isEmpty()) {
+                    throw new CannotVerifyException("error.option", option + " " + value);
+                }
+            }
+            case "--key" -> request.key = Optional.of(value);
+            case "--key-file" -> request.keyFile = Optional.of(Path.of(value));
+            case "--model" -> request.model = Optional.of(Path.of(value));
+            default -> throw new CannotVerifyException("error.option", option);
+        }
+    }
+
+    private static ModelElementNames loadModel(Path directory, Request request) throws CannotVerifyException {
+        if (request.model.isEmpty()) {
+            return ModelElementNames.NONE;
+        }
+        return ModelElementNames.parse(read(directory.resolve(request.model.get()), ConformanceStatementVerifier.MAX_FINDINGS_BYTES))
+                .orElseThrow(() -> new CannotVerifyException("error.model", request.model.get()));
+    }
+
+    private static List<VerifierKey> loadKeys(Path directory, Request request) throws CannotVerifyException {
+        if (request.key.isPresent()) {
+            try {
+                return List.of(VerifierKey.parse(request.key.get()));
+            } catch (MalformedTextException e) {
+                throw new CannotVerifyException("error.key", request.key.get());
+            }
+        }
+        Path file = directory.resolve(request.keyFile.orElse(DEFAULT_KEYS));
+        if (!Files.exists(file) && request.keyFile.isEmpty()) {
+            throw new CannotVerifyException("statement.keys", file);
+        }
+        List<VerifierKey> keys;
+        try {
+            keys = ConformanceKeyParser.parse(new String(read(file, ConformanceStatementVerifier.MAX_BYTES), StandardCharsets.UTF_8));
+        } catch (MalformedTextException e) {
+            throw new CannotVerifyException("statement.keys.line", file, e.line());
+        }
+        if (keys.isEmpty()) {
+            throw new CannotVerifyException("statement.keys", file);
+        }
+        return keys;
+    }
+
+    /** Reads at most one byte past the limit, which is enough to detect an oversized file. */
+    private static byte[] read(Path file, int maxBytes) throws CannotVerifyException {
+        try (var in = Files.newInputStream(file)) {
+            return in.readNBytes(maxBytes + 1);
+        } catch (IOException e) {
+            throw new CannotVerifyException("error.read", file, e.getClass().getSimpleName());
+        }
+    }
+}

@@ -1,0 +1,374 @@
+package org.chancery.ledger.witness;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.chancery.ledger.Checkpoint;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.CheckerFailure;
+import org.chancery.ledger.ConformanceStatement;
+import org.chancery.ledger.CertificationStatus;
+import org.chancery.ledger.WitnessStatus;
+import org.chancery.ledger.WitnessService;
+import org.chancery.ledger.verify.CaseCertificateNote;
+import org.chancery.ledger.verify.CheckpointNote;
+import org.chancery.ledger.verify.MalformedTextException;
+import org.chancery.ledger.verify.SignedNote;
+import org.chancery.ledger.verify.VerifierKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects cosignatures for a log's checkpoints on a background thread. Each round sends the latest checkpoint to all
+ * witnesses in parallel. Intermediate checkpoints are skipped, so a slow witness never builds up a queue.
+ */
+public final class CosignatureCollector implements WitnessService, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CosignatureCollector.class);
+
+    /** Minimum time between rounds, since each costs an fsync per witness. */
+    static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+
+    /** A witness that takes longer is left out of the round. */
+    private static final Duration ROUND_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Delay before retrying unresponsive witnesses while the log is idle. */
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+    private final String origin;
+    private final Duration interval;
+    private final List<WitnessClientState> clientStates;
+    private final List<WitnessStatus> unavailable;
+    private final Optional<RemoteConformancePoller> remotePoller;
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final Thread thread;
+    private Optional<Offer> offered = Optional.empty();
+    private Optional<Offer> retryOffer = Optional.empty();
+    private Optional<Checkpoint> cosigned = Optional.empty();
+    private Optional<LogView> source = Optional.empty();
+    private final Function<List<VerifierKey>, CertificationPolicyFile> policyFactory;
+    private Optional<ConformanceWorker> worker = Optional.empty();
+    private Optional<CertificationPolicyFile> policyFile = Optional.empty();
+    private Optional<Checkpoint> highest = Optional.empty();
+    private Predicate<Checkpoint> signedByCurrentKey = any -> true;
+    private long awaitedSize;
+    private boolean closed;
+
+    private record Offer(Checkpoint checkpoint, LogView log) {}
+
+    /**
+     * @param unavailable configured witnesses that are unavailable
+     * @param remotePoller polls the statements of remote witnesses
+     */
+    private CosignatureCollector(
+            String origin,
+            List<WitnessClient> clients,
+            List<WitnessStatus> unavailable,
+            Function<List<VerifierKey>, CertificationPolicyFile> policyFactory,
+            Optional<RemoteConformancePoller> remotePoller,
+            Duration interval) {
+        this.origin = origin;
+        this.interval = interval;
+        this.policyFactory = policyFactory;
+        this.remotePoller = remotePoller;
+        this.clientStates = clients.stream().map(WitnessClientState::new).toList();
+        this.unavailable = unavailable;
+        this.thread = Thread.ofPlatform().daemon().name("cosigning").unstarted(this::run);
+    }
+
+    /**
+     * Creates and starts a collector.
+     *
+     * @param policyFactory opens the certification policy, given the local conformance keys
+     * @param remotePoller polls the statements of remote witnesses; closed with this collector
+     * @param interval time between rounds while no caller is waiting; at least {@link #MIN_INTERVAL}
+     */
+    static CosignatureCollector start(
+            String origin,
+            List<WitnessClient> clients,
+            List<WitnessStatus> unavailable,
+            Function<List<VerifierKey>, CertificationPolicyFile> policyFactory,
+            Optional<RemoteConformancePoller> remotePoller,
+            Duration interval) {
+        CosignatureCollector collector = new CosignatureCollector(origin, clients, unavailable, policyFactory, remotePoller, interval);
+        if (!clients.isEmpty()) {
+            collector.thread.start();
+        }
+        return collector;
+    }
+
+    /**
+     * Submits a newly signed checkpoint without blocking.
+     *
+     * @param log the log, at least as large as the checkpoint
+     */
+    public synchronized void offer(Checkpoint checkpoint, LogView log) {
+        if (highest.map(previous -> supersedes(checkpoint, previous)).orElse(true)) {
+            highest = Optional.of(checkpoint);
+            offered = Optional.of(new Offer(checkpoint, log));
+            notifyAll();
+        }
+    }
+
+    /** Also true for the same size with other signers, since an idle shard re-signs after a key change. */
+    private static boolean supersedes(Checkpoint next, Checkpoint previous) {
+        long growth = next.head().size() - previous.head().size();
+        return growth > 0 || growth == 0 && !signers(next).equals(signers(previous));
+    }
+
+    private static List<Integer> signers(Checkpoint checkpoint) {
+        return parse(checkpoint).note().signatures().stream()
+                .map(SignedNote.Signature::keyId)
+                .toList();
+    }
+
+    /** Sets the log's current keys. Checkpoints cosigned under other keys are no longer published. */
+    public synchronized void setLogKeys(List<VerifierKey> log) {
+        clientStates.forEach(one -> one.client().local().ifPresent(witness -> witness.setLogKeys(log)));
+        signedByCurrentKey = checkpoint -> isSigned(checkpoint, log);
+        cosigned = cosigned.filter(signedByCurrentKey);
+        offered = offered.or(() -> retryOffer); // a pending retry may have needed this key
+        notifyAll();
+    }
+
+    private static boolean isSigned(Checkpoint checkpoint, List<VerifierKey> keys) {
+        return keys.stream().anyMatch(parse(checkpoint)::isSignedBy);
+    }
+
+    private static CheckpointNote parse(Checkpoint checkpoint) {
+        try {
+            return CheckpointNote.parse(checkpoint.note());
+        } catch (MalformedTextException e) {
+            throw new IllegalStateException("cannot parse a checkpoint issued by this log", e);
+        }
+    }
+
+    @Override
+    public synchronized Optional<Checkpoint> awaitCosigned(long size, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        if (timeout.isPositive() && size > awaitedSize) {
+            awaitedSize = size;
+            notifyAll();
+        }
+        while (!closed
+                && cosigned.filter(checkpoint -> checkpoint.head().size() >= size)
+                        .isEmpty()) {
+            long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (left <= 0 || !pause(left)) {
+                break;
+            }
+        }
+        return cosigned.filter(checkpoint -> checkpoint.head().size() >= size);
+    }
+
+    @Override
+    public List<WitnessStatus> status() {
+        Optional<ConformanceWorker> checkers = worker();
+        Stream<WitnessStatus> queried = clientStates.stream()
+                .map(one -> one.status(origin, checkerFailure(checkers, one.client().key().name())));
+        return Stream.concat(queried, unavailable.stream()).toList();
+    }
+
+    private Optional<CheckerFailure> checkerFailure(Optional<ConformanceWorker> checkers, String witness) {
+        return checkers.flatMap(known -> known.failureOrStall(witness))
+                .or(() -> remotePoller.flatMap(known -> known.failure(witness)));
+    }
+
+    private void run() {
+        for (Optional<Offer> next = awaitOffer(); next.isPresent(); next = awaitOffer()) {
+            try {
+                collect(next.get());
+                TimeUnit.NANOSECONDS.sleep(MIN_INTERVAL.toNanos());
+                awaitNextRound(next.get().checkpoint().head().size());
+            } catch (InterruptedException e) {
+                return;
+            } catch (RuntimeException | MalformedTextException e) {
+                LOG.error("No cosignatures for {}", next.get().checkpoint().head(), e);
+            }
+        }
+    }
+
+    /** Waits for the interval, unless a caller needs a larger size or nothing is cosigned yet. */
+    private synchronized void awaitNextRound(long size) throws InterruptedException {
+        long end = System.nanoTime() + interval.minus(MIN_INTERVAL).toNanos();
+        while (!closed && awaitedSize <= size && cosigned.isPresent() && System.nanoTime() < end) {
+            TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
+        }
+    }
+
+    private synchronized Optional<Offer> awaitOffer() {
+        long retryAt = System.nanoTime() + RETRY_DELAY.toNanos();
+        while (offered.isEmpty() && !closed) {
+            long left = TimeUnit.NANOSECONDS.toMillis(retryAt - System.nanoTime());
+            if (retryOffer.isPresent() && left <= 0) {
+                offered = retryOffer;
+            } else if (!pause(retryOffer.isPresent() ? left : 0)) {
+                return Optional.empty();
+            }
+        }
+        Optional<Offer> next = closed ? Optional.empty() : offered;
+        offered = Optional.empty();
+        retryOffer = Optional.empty();
+        return next;
+    }
+
+    private void collect(Offer offer) throws InterruptedException, MalformedTextException {
+        SignedNote note = SignedNote.parse(offer.checkpoint().note());
+        List<Callable<Optional<SignedNote.Signature>>> requests = clientStates.stream()
+                .<Callable<Optional<SignedNote.Signature>>>map(
+                        one -> () -> one.cosign(note, offer.checkpoint().head(), offer.log()))
+                .toList();
+        List<SignedNote.Signature> lines = new ArrayList<>(note.signatures());
+        for (Future<Optional<SignedNote.Signature>> response :
+                executor.invokeAll(requests, ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+            signatureOf(response).ifPresent(lines::add);
+        }
+        int responses = lines.size() - note.signatures().size();
+        if (responses < requests.size()) {
+            scheduleRetry(offer);
+        }
+        if (responses > 0) {
+            Checkpoint bare = offer.checkpoint();
+            publish(
+                    new Checkpoint(
+                            bare.origin(), bare.head(), bare.signedAt(), new SignedNote(note.text(), lines).render()),
+                    offer);
+        }
+    }
+
+    private static Optional<SignedNote.Signature> signatureOf(Future<Optional<SignedNote.Signature>> response)
+            throws InterruptedException {
+        try {
+            return response.get();
+        } catch (CancellationException late) {
+            return Optional.empty();
+        } catch (ExecutionException e) {
+            LOG.error("A cosignature request failed", e.getCause());
+            return Optional.empty();
+        }
+    }
+
+    private synchronized void scheduleRetry(Offer offer) {
+        retryOffer = Optional.of(offer);
+    }
+
+    private synchronized void publish(Checkpoint checkpoint, Offer offer) {
+        if (!signedByCurrentKey.test(checkpoint)) { // the key changed during the round
+            scheduleRetry(offer); // it may be the next key, which is about to be set
+            return;
+        }
+        LogView log = offer.log();
+        cosigned = Optional.of(checkpoint);
+        worker.ifPresent(checkers -> checkers.submit(checkpoint.head(), log));
+        remotePoller.ifPresent(checkers -> checkers.onCosigned(checkpoint.head(), log));
+        source = Optional.of(log);
+        notifyAll();
+    }
+
+    @Override
+    public synchronized void startChecking(Supplier<ConformanceChecker> checkers) {
+        if (worker.isPresent()) {
+            throw new IllegalStateException("conformance checking has already started");
+        }
+        List<ConformanceAttestor> attestors = clientStates.stream()
+                .flatMap(one -> one.client().local().stream())
+                .map(witness -> witness.createAttestor(origin, checkers))
+                .toList();
+        remotePoller.ifPresent(queried -> attestors.forEach(attestor -> attestor.certificates().setListener(queried::onLocalCertificate)));
+        remotePoller.ifPresent(
+                queried -> attestors.stream().findFirst().map(ConformanceAttestor::certificates).ifPresent(queried::backfillFrom));
+        policyFile = Optional.of(policyFactory.apply(attestors.stream().map(ConformanceAttestor::verifierKey).toList()));
+        ConformanceWorker started = new ConformanceWorker(attestors);
+        worker = Optional.of(started);
+        cosigned.ifPresent(checkpoint -> started.submit(checkpoint.head(), source.orElseThrow()));
+    }
+
+    @Override
+    public List<ConformanceStatement> conformanceStatements() {
+        return Stream.concat(
+                        worker().stream().flatMap(checkers -> checkers.latestStatements().stream()),
+                        remotePoller.stream().flatMap(checkers -> checkers.latestStatements().stream()))
+                .toList();
+    }
+
+    @Override
+    public CertificationStatus certificationStatus(String caseName, long lastLeaf) {
+        Map<String, String> reasons =
+                remotePoller.map(queried -> queried.reasons(caseName)).orElse(Map.of());
+        return policyFile().map(known -> known.evaluate(caseName, lastLeaf, storedCertificates(caseName, lastLeaf), rejectedCertificates(caseName), reasons))
+                .orElseGet(CertificationStatus::noPolicy);
+    }
+
+    @Override
+    public Optional<String> certificates(String caseName, long lastLeaf) {
+        return policyFile().flatMap(known -> known.certificateFile(caseName, lastLeaf, storedCertificates(caseName, lastLeaf), rejectedCertificates(caseName)));
+    }
+
+    private List<CaseCertificateNote> rejectedCertificates(String caseName) {
+        return remotePoller.map(checkers -> checkers.rejectedCertificates(caseName)).orElse(List.of());
+    }
+
+    private List<CaseCertificateNote> storedCertificates(String caseName, long lastLeaf) {
+        return Stream.concat(
+                        worker().stream().flatMap(checkers -> checkers.certificates(caseName).stream()),
+                        remotePoller.stream().flatMap(checkers -> checkers.certificates(caseName, lastLeaf).stream()))
+                .toList();
+    }
+
+    private synchronized Optional<CertificationPolicyFile> policyFile() {
+        return policyFile;
+    }
+
+    private synchronized Optional<ConformanceWorker> worker() {
+        return worker;
+    }
+
+    /** @return false if interrupted */
+    private boolean pause(long millis) {
+        try {
+            wait(millis);
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Stops collecting and closes the local witnesses; the last cosigned checkpoint stays available. */
+    @Override
+    public void close() {
+        stop();
+        clientStates.forEach(one -> one.client().local().ifPresent(Witness::close));
+    }
+
+    /** Stops collecting, but leaves the witnesses open for other logs. */
+    void stop() {
+        synchronized (this) {
+            closed = true;
+            notifyAll();
+            worker.ifPresent(ConformanceWorker::close);
+        }
+        remotePoller.ifPresent(RemoteConformancePoller::close);
+        thread.interrupt();
+        executor.shutdownNow();
+        try {
+            thread.join(ROUND_TIMEOUT.toMillis());
+            executor.awaitTermination(ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

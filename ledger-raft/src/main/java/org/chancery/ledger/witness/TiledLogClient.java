@@ -1,0 +1,139 @@
+package org.chancery.ledger.witness;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.TileReader;
+import org.chancery.ledger.log.TilePath;
+import org.chancery.ledger.log.MerkleProofBuilder;
+
+/**
+ * An HTTP client for a C2SP tlog-tiles log. It verifies nothing, so callers must. Network errors in views are thrown as
+ * {@link UncheckedIOException}.
+ */
+final class TiledLogClient {
+
+    private static final int MAX_CHECKPOINT_BYTES = 128 * 1024;
+    private static final int MAX_BUNDLE_BYTES = TileReader.WIDTH * (2 + 65_535);
+    private static final int TILE_HEIGHT = 8;
+    private static final int NOT_FOUND = 404;
+    private static final int OK = 200;
+
+    private final BoundedHttpClient http;
+    private final String prefix;
+
+    /** @param url the log's prefix, to which {@code /checkpoint} is appended */
+    TiledLogClient(BoundedHttpClient http, URI url) {
+        this.http = http;
+        this.prefix = url.toString().replaceAll("/+$", "");
+    }
+
+    /** The newest checkpoint, as it is served. */
+    String checkpoint() throws IOException {
+        return new String(get("/checkpoint", MAX_CHECKPOINT_BYTES), StandardCharsets.UTF_8);
+    }
+
+    /** Returns a view of the log at this size, which caches hash tiles. */
+    LogView viewAt(long size) {
+        return new View(size);
+    }
+
+    private byte[] get(String path, int maxBytes) throws IOException {
+        BoundedHttpClient.Response reply = http.get(URI.create(prefix + path), maxBytes);
+        if (reply.status() != OK) {
+            throw new IOException(prefix + path + " returned " + reply.status());
+        }
+        return reply.body();
+    }
+
+    private final class View implements LogView {
+        private final long size;
+        private final Map<String, byte[]> tiles = new HashMap<>();
+
+        View(long size) {
+            this.size = size;
+        }
+
+        @Override
+        public long size() {
+            return size;
+        }
+
+        @Override
+        public List<Hash> consistencyProof(long from, long to) {
+            return new MerkleProofBuilder(this::hash).consistency(from, to);
+        }
+
+        @Override
+        public List<byte[]> entries(long from, long to) {
+            long bundle = from / TileReader.WIDTH;
+            // not cached: a checker reads every bundle once
+            byte[] all = fetch("/tile/entries/", bundle, width(size, bundle), MAX_BUNDLE_BYTES);
+            List<byte[]> entries = new ArrayList<>();
+            ByteBuffer in = ByteBuffer.wrap(all);
+            while (in.remaining() >= Short.BYTES) {
+                int length = Short.toUnsignedInt(in.getShort());
+                if (length > in.remaining()) {
+                    break;
+                }
+                byte[] entry = new byte[length];
+                in.get(entry);
+                entries.add(entry);
+            }
+            int first = (int) (from % TileReader.WIDTH);
+            int last = (int) Math.min(to - bundle * TileReader.WIDTH, entries.size());
+            if (first >= last) {
+                throw new UncheckedIOException(new IOException("entry bundle " + bundle + " lacks entry " + from));
+            }
+            return entries.subList(first, last);
+        }
+
+        /** Level {@code l} has size / 256^l hashes. */
+        private byte[] hash(int level, long position) {
+            long tile = position / TileReader.WIDTH;
+            int width = width(size >> TILE_HEIGHT * level, tile);
+            byte[] hashes = read("/tile/" + level + "/", tile, width, TileReader.WIDTH * Hash.LENGTH);
+            int offset = (int) (position % TileReader.WIDTH) * Hash.LENGTH;
+            if (hashes.length < offset + Hash.LENGTH) {
+                throw new UncheckedIOException(
+                        new IOException("tile " + level + "/" + tile + " has only " + hashes.length + " bytes"));
+            }
+            return Arrays.copyOfRange(hashes, offset, offset + Hash.LENGTH);
+        }
+
+        private static int width(long count, long tile) {
+            return (int) Math.min(TileReader.WIDTH, count - tile * TileReader.WIDTH);
+        }
+
+        private byte[] read(String kind, long tile, int width, int maxBytes) {
+            return tiles.computeIfAbsent(kind + tile, key -> fetch(kind, tile, width, maxBytes));
+        }
+
+        /** A log may delete a partial tile once the full one exists. */
+        private byte[] fetch(String kind, long tile, int width, int maxBytes) {
+            try {
+                String full = kind + TilePath.formatIndex(tile);
+                if (width < TileReader.WIDTH) {
+                    BoundedHttpClient.Response partial = http.get(URI.create(prefix + full + ".p/" + width), maxBytes);
+                    if (partial.status() == OK) {
+                        return partial.body();
+                    }
+                    if (partial.status() != NOT_FOUND) {
+                        throw new IOException(prefix + full + ".p/" + width + " returned " + partial.status());
+                    }
+                }
+                return get(full, maxBytes);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package org.chancery.perf.city;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.AlertService.Alert;
+import org.chancery.engine.CityCaseService.CityCase;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineNode;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.processes.city.CityServiceBundles;
+import org.chancery.rules.LegalClock;
+import org.chancery.twin.TwinReadModel;
+import org.chancery.twin.SimulatedCity;
+import org.chancery.twin.SimulatedCity.Setup;
+import org.chancery.twin.TwinConfig;
+import org.chancery.twin.TwinNode;
+
+/**
+ * A simulated city controlled only by the rules and cases of a full node: three voters, engine, twin, and MQTT over
+ * TLS. Time runs up to 120 times faster than real time, which makes the rules appear slower than they are. It drops to
+ * real time while a case opens, reads, simulates or sends commands, so those take their true duration.
+ */
+final class ClosedLoopRun implements AutoCloseable {
+
+    static final Actor AUDITOR = new Actor("p-auditor", "audit", Set.of(Actor.Role.AUDITOR), Set.of());
+
+    /** The traffic relief steps that run in real time, because the jam does not wait for them. */
+    private static final Set<String> REAL_TIME_STEPS = Set.of("read", "whatIf", "order", "takeBack", "inspect");
+
+    private static final int SPEED_UP = 120;
+    private static final int STEPS_PER_BATCH = 10;
+
+    private final SteppedClock clock = new SteppedClock();
+    private final Instant start = clock.instant();
+    private final LedgerNode ledgerNode;
+    private final Engine engine;
+    private final TwinNode twin;
+    private final Map<String, Alert> alerts = new LinkedHashMap<>();
+    private final AtomicBoolean changed = new AtomicBoolean();
+
+    private List<CityCase> cases = List.of();
+
+    ClosedLoopRun(Setup setup, Path directory) throws InterruptedException {
+        ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine("bench.example/main", directory));
+        EngineConfig config = new EngineConfig(
+                "engine-1",
+                new EngineConfig.Database.H2(directory.resolve("engine")),
+                clock,
+                CityServiceBundles.bundles(LegalClock.china()),
+                Map.of(),
+                true);
+        engine = EngineNode.start(config, ledgerNode.ledger(), ledgerNode.subjectKeys());
+        engine.onChange(() -> changed.set(true));
+        twin = TwinNode.start(new TwinConfig(directory.resolve("twin"), clock).withSimulation(setup), engine);
+        while (!twin.ingest().status().accepting()) {
+            Thread.sleep(50);
+        }
+    }
+
+    SimulatedCity city() {
+        return twin.simulatedCity().orElseThrow();
+    }
+
+    /** Runs until this much simulated time has passed since the start, or until {@code done}. */
+    void run(Duration until, BooleanSupplier done) throws InterruptedException {
+        while (elapsedAt(clock.instant()).compareTo(until) < 0 && !done.getAsBoolean()) {
+            long real = System.nanoTime();
+            boolean realTime = isCaseActive();
+            city().steps(realTime ? 1 : STEPS_PER_BATCH, clock::tick);
+            Duration wallTime =
+                    realTime ? Duration.ofSeconds(1) : Duration.ofSeconds(STEPS_PER_BATCH).dividedBy(SPEED_UP);
+            Thread.sleep(wallTime.minusNanos(System.nanoTime() - real));
+            if (changed.getAndSet(false)) {
+                refresh();
+            }
+        }
+    }
+
+    private boolean isCaseActive() {
+        return openCases("ctt").anyMatch(open -> !Collections.disjoint(open.tokens(), REAL_TIME_STEPS))
+                || jams().anyMatch(jam -> jam.caseNumber().isEmpty());
+    }
+
+    private void refresh() {
+        engine.city()
+                .alerts()
+                .listActive(AUDITOR, Optional.empty())
+                .forEach(alert -> alerts.put(alert.id(), alert));
+        cases = engine.city().cityCases().cases(AUDITOR, Optional.empty());
+    }
+
+    Duration elapsedAt(Instant moment) {
+        return Duration.between(start, moment);
+    }
+
+    /** Returns every alert that has been active, in its last observed state. */
+    Collection<Alert> alerts() {
+        return alerts.values();
+    }
+
+    Stream<Alert> jams() {
+        return alerts().stream().filter(alert -> alert.rule().equals("congestion"));
+    }
+
+    Stream<CityCase> openCases(String service) {
+        return cases.stream().filter(open -> open.service().equals(service));
+    }
+
+    TwinReadModel readModel() {
+        return twin.readModel(AUDITOR);
+    }
+
+    Engine engine() {
+        return engine;
+    }
+
+    /** Runs a witness's conformance checker over the main ledger and returns all findings other than conformant. */
+    List<ConformanceFinding> conformanceFindings() {
+        ConformanceChecker checker = engine.newConformanceChecker();
+        return engine.ledger().leaves(0, engine.ledger().head().size()).stream()
+                .flatMap(leaf -> checker.check(leaf.index(), leaf.publicPart()).stream())
+                .filter(found -> !(found instanceof ConformanceFinding.Conformant))
+                .toList();
+    }
+
+    @Override
+    public void close() {
+        twin.close();
+        engine.close();
+        ledgerNode.close();
+    }
+}

@@ -1,0 +1,146 @@
+package org.chancery.perf.city;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Opens the operator's map in Chromium and records when each alert pin appears. Uses the DevTools protocol directly,
+ * because Playwright would add 200 MB to the downloads of {@code chancery run}.
+ */
+final class MapBrowserProbe implements WebSocket.Listener, AutoCloseable {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final String SIGN_IN = """
+            (() => { const [name, secret] = ['username', 'password'].map(it => document.querySelector(`input[name=${it}]`));
+              if (!secret) return false;
+              name.value = 'city'; secret.value = 'chancery-demo';
+              [name, secret].forEach(it => it.dispatchEvent(new Event('input', {bubbles: true})));
+              setTimeout(() => document.querySelector('vaadin-login-form').submit(), 500); return true; })()""";
+
+    private static final String OBSERVE_PINS = """
+            document.querySelector('city-stage[data-state=drawn]') != null && (window.pinned = {},
+              new MutationObserver(() => document.querySelectorAll('.city-pin[data-kind=alert]')
+                .forEach(pin => pinned[pin.dataset.id] ??= Date.now())).observe(document.body, {childList: true, subtree: true}),
+              true)""";
+
+    private final BlockingQueue<String> responses = new LinkedBlockingQueue<>();
+    private final StringBuilder buffer = new StringBuilder();
+    private final Process chromium;
+    private WebSocket page;
+
+    MapBrowserProbe(String baseUrl, Path profile) throws IOException, InterruptedException {
+        chromium = new ProcessBuilder(
+                        "chromium",
+                        "--headless",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--enable-unsafe-swiftshader",
+                        "--disable-background-networking",
+                        "--window-size=1280,800",
+                        "--remote-debugging-port=0",
+                        "--user-data-dir=" + profile,
+                        baseUrl + "/city")
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            connect(profile.resolve("DevToolsActivePort"));
+            await(SIGN_IN);
+            await(OBSERVE_PINS);
+        } catch (IOException | RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void connect(Path portFile) throws IOException, InterruptedException {
+        HttpClient client = HttpClient.newHttpClient();
+        for (long deadline = System.nanoTime() + TIMEOUT.toNanos(); page == null; Thread.sleep(500)) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException("Chromium opens no page");
+            }
+            if (Files.exists(portFile) && Files.size(portFile) > 0) {
+                URI list = URI.create(
+                        "http://127.0.0.1:" + Files.readAllLines(portFile).getFirst() + "/json");
+                for (JsonNode target : JSON.readTree(list.toURL().openStream())) {
+                    if (page == null && target.path("type").asText().equals("page")) {
+                        page = client.newWebSocketBuilder()
+                                .buildAsync(
+                                        URI.create(target.path("webSocketDebuggerUrl")
+                                                .asText()),
+                                        this)
+                                .join();
+                    }
+                }
+            }
+        }
+    }
+
+    private void await(String condition) throws IOException, InterruptedException {
+        for (long deadline = System.nanoTime() + TIMEOUT.toNanos(); !evaluate(condition).asBoolean(); Thread.sleep(500)) {
+            if (System.nanoTime() > deadline) {
+                throw new IOException(
+                        "The page shows: " + evaluate("document.body.innerText").asText());
+            }
+        }
+    }
+
+    private JsonNode evaluate(String script) throws IOException, InterruptedException {
+        Map<String, Object> params = Map.of("expression", script, "returnByValue", true);
+        page.sendText(JSON.writeValueAsString(Map.of("id", 1, "method", "Runtime.evaluate", "params", params)), true)
+                .join();
+        return JSON.readTree(Objects.requireNonNullElse(responses.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "{}"))
+                .at("/result/result/value");
+    }
+
+    @Override
+    public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+        buffer.append(text);
+        if (last) {
+            responses.add(buffer.toString());
+            buffer.setLength(0);
+        }
+        socket.request(1);
+        return null;
+    }
+
+    /** Returns when each pin appeared, by alert id. */
+    Map<String, Instant> pinTimes() throws IOException, InterruptedException {
+        Map<String, Instant> pinned = new HashMap<>();
+        evaluate("window.pinned")
+                .properties()
+                .forEach(pin -> pinned.put(
+                        pin.getKey(), Instant.ofEpochMilli(pin.getValue().asLong())));
+        return pinned;
+    }
+
+    Duration cpuTime() {
+        return Stream.concat(Stream.of(chromium.toHandle()), chromium.descendants())
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .reduce(Duration.ZERO, Duration::plus);
+    }
+
+    @Override
+    public void close() {
+        chromium.descendants().forEach(ProcessHandle::destroyForcibly);
+        chromium.destroyForcibly().onExit().join();
+    }
+}

@@ -1,0 +1,97 @@
+package org.chancery.perf.cluster;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.chancery.perf.SampleSummary;
+import org.chancery.perf.faults.MultiProcessCluster;
+
+/** Runs alternating blocks of load on the first 1, 2, 4 … shards of a cluster. Each client uses its shard's leader. */
+record ShardScalingRunner(MultiProcessCluster cluster, BenchTarget system, int seconds, int rounds, PrintStream out) {
+
+    /**
+     * The measurements for one number of active shards.
+     *
+     * @param busyPercent the machine's CPU utilisation in each block
+     * @param netCpuMillis the CPU milliseconds per transition, minus the inactive shards' share of the idle load
+     */
+    private record Row(int shards, ThroughputStats stats, double[] busyPercent, double[] netCpuMillis) {}
+
+    /** @param clients maps the number of shards to the total number of clients */
+    void compare(List<Integer> counts, IntFunction<Integer> clients) throws IOException, InterruptedException {
+        double idleCpu = measureIdleCpu();
+        out.printf(Locale.ROOT, "  at rest the nodes take %.0f %% of one processor%n", 100 * idleCpu);
+        List<Row> rows = counts.stream()
+                .map(count -> new Row(count, new ThroughputStats(), new double[rounds], new double[rounds]))
+                .toList();
+        for (int round = 0; round < rounds; round++) {
+            out.printf(
+                    "  round %d: the nodes lead %s%n",
+                    round + 1,
+                    IntStream.range(0, MultiProcessCluster.NODES)
+                            .mapToObj(cluster::shardsLedBy)
+                            .toList());
+            for (Row row : round % 2 == 0 ? rows.reversed() : rows) {
+                runBlock(row, round, clients.apply(row.shards()), idleCpu);
+            }
+        }
+        print(rows);
+    }
+
+    private double measureIdleCpu() throws InterruptedException {
+        TimeUnit.SECONDS.sleep(2); // let each node's integrity scan catch up
+        double before = system.cpuSeconds();
+        TimeUnit.SECONDS.sleep(seconds);
+        return (system.cpuSeconds() - before) / seconds;
+    }
+
+    private void runBlock(Row row, int round, int clients, double idleCpu) throws IOException, InterruptedException {
+        List<ClientWorkload.Assignment> assignments = new ArrayList<>();
+        for (int client = 0; client < clients; client++) {
+            int shard = client % row.shards();
+            assignments.add(new ClientWorkload.Assignment(cluster.awaitLeader(cluster.shards().get(shard)), SyntheticDivisions.forShard(shard)));
+        }
+        SystemCpuTime before = SystemCpuTime.now();
+        long start = System.nanoTime();
+        ThroughputStats.Block block = new ClientWorkload(assignments).run(system, seconds, row.stats());
+        double idleShare = 1 - (double) row.shards() / cluster.shards().size();
+        double idleMillis = idleShare * idleCpu * (System.nanoTime() - start) / 1e6;
+        row.stats().add(block);
+        row.busyPercent()[round] = SystemCpuTime.now().percentBusySince(before);
+        row.netCpuMillis()[round] = block.cpuMillis() - idleMillis / block.total();
+    }
+
+    private void print(List<Row> rows) {
+        String format = "%6s %22s %18s %7s %14s %26s %26s %18s%n";
+        out.printf(
+                format,
+                "shards",
+                "transitions/s",
+                "÷ one",
+                "busy %",
+                "claim p50/p99",
+                "processor ms/transition",
+                "without idle shards",
+                "÷ one");
+        Row baseline = rows.getFirst();
+        for (Row row : rows) {
+            out.printf(
+                    format,
+                    row.shards(),
+                    row.stats().perSecond(),
+                    row.stats().ratioTo(baseline.stats()),
+                    Math.round(SampleSummary.of(row.busyPercent()).median()),
+                    ClusterBenchResult.formatPercentiles(row.stats().latencies(ClientAction.CLAIM)),
+                    row.stats().cpuMillis(),
+                    SampleSummary.of(row.netCpuMillis()),
+                    SampleSummary.of(IntStream.range(0, rounds)
+                            .mapToDouble(round -> row.netCpuMillis()[round] / baseline.netCpuMillis()[round])
+                            .toArray()));
+        }
+    }
+}

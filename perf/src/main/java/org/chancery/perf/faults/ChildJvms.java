@@ -1,0 +1,91 @@
+package org.chancery.perf.faults;
+
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds command lines for small, fast-starting child JVMs, and deletes their directories. */
+public final class ChildJvms {
+
+    /** Options for a short-lived JVM that shares the machine. */
+    public static final List<String> LIGHTWEIGHT_OPTIONS = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx400m");
+
+    private ChildJvms() {}
+
+    /** @param directory the directory for the shared class data archive */
+    static List<String> command(Path directory, Class<?> main, List<String> arguments) {
+        return command(directory, main, LIGHTWEIGHT_OPTIONS, arguments);
+    }
+
+    /** @param jvmOptions the JVM options */
+    public static List<String> command(Path directory, Class<?> main, List<String> jvmOptions, List<String> arguments) {
+        String classPath = classPath();
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Dlogback.configurationFile=org/chancery/perf/faults/victim-logback.xml",
+                "-Xlog:cds=off", // otherwise it logs every signed jar that it skips
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                classPath,
+                main.getName()));
+        command.addAll(1, jvmOptions);
+        command.addAll(1, inheritedOptions());
+        command.addAll(arguments);
+        if (jvmOptions.equals(LIGHTWEIGHT_OPTIONS) && hasOnlyJars(classPath)) {
+            // JVM startup dominates a round, so the first JVM to exit writes a class archive for the others.
+            command.addAll(1, classArchiveOptions(directory.resolve(main.getSimpleName() + ".jsa")));
+        }
+        return command;
+    }
+
+    /** Returns options that write a class archive on exit and use it at startup, as {@code ./chancery run} does. */
+    public static List<String> classArchiveOptions(Path archive) {
+        return List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=" + archive);
+    }
+
+    /** Returns the key store and memory page options that the build passes to test JVMs; benchmarks set none. */
+    private static List<String> inheritedOptions() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                .filter(option -> option.matches("-Dkeystore.*|.*HugePages|-Xlog:pagesize.*"))
+                .toList();
+    }
+
+    /**
+     * Returns the child's class path. If this class is in a jar, directories are omitted: the child needs no tests, and
+     * class sharing requires jars.
+     */
+    public static String classPath() {
+        String fullClassPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+        String codeSource = ChildJvms.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .getPath();
+        if (!Files.isRegularFile(Path.of(codeSource))) {
+            return fullClassPath;
+        }
+        return Stream.of(fullClassPath.split(File.pathSeparator))
+                .filter(entry -> Files.isRegularFile(Path.of(entry)))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Returns whether all entries are jars, which class data sharing requires. */
+    private static boolean hasOnlyJars(String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator)).allMatch(entry -> Files.isRegularFile(Path.of(entry)));
+    }
+
+    public static void deleteRecursively(Path data) throws IOException {
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package org.chancery.perf.faults;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.perf.hosts.VirtualHosts;
+import org.chancery.testkit.Tool;
+
+/**
+ * Runs seeded rounds that inject a fault into one of three nodes, while clients use all nodes and two shards. The other
+ * two nodes must keep working. At the end, every acknowledged change exists once, every job has run once, every history
+ * is linearizable, and all nodes agree.
+ */
+public final class ClusterFaultRunner {
+
+    private static final int CLIENTS = 6;
+    private static final int THINK_MILLIS = 400;
+    private static final int MAX_FAULT_MILLIS = 8_000;
+    private static final int SHORT_FAULT_MILLIS = 3_000;
+
+    /** Longer than any election. */
+    private static final int MIN_FAULT_MILLIS = 2_000;
+
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
+
+    /** The node that uses PostgreSQL, if available; the others use H2. */
+    private static final int POSTGRES_NODE = 0;
+
+    private final Path directory;
+    private final long seed;
+    private final Random random;
+    private final PrintStream out;
+    private final List<String> violations = new ArrayList<>();
+
+    /** @param directory the directory for the nodes' data and output; its path must be short */
+    public ClusterFaultRunner(Path directory, long seed, PrintStream out) {
+        this.directory = directory;
+        this.seed = seed;
+        this.random = new Random(seed);
+        this.out = out;
+        log("survival of a cluster, seed %d", seed);
+    }
+
+    /** Logs with a timestamp, for correlation with the nodes' output. */
+    private void log(String message, Object... details) {
+        out.printf(Locale.ROOT, "%tT ", ZonedDateTime.now());
+        out.printf(Locale.ROOT, message + "%n", details);
+    }
+
+    /**
+     * @param minDuration how long to keep cycling through all faults; zero for one short fault per category, including
+     *     both kill and stop
+     * @return the violations; empty if there are none
+     */
+    public List<String> run(Duration minDuration) throws IOException, InterruptedException {
+        Optional<String> missing = VirtualHosts.findMissingPrerequisite();
+        List<NodeFault> unsupported = NodeFault.unsupported(missing.isEmpty());
+        if (!unsupported.isEmpty()) {
+            log(
+                    "left out: %s, since %s",
+                    unsupported, missing.orElse("this machine has no blkio controller of control groups, version 1"));
+        }
+        if (missing.isPresent()) {
+            log("left out: a node on PostgreSQL, for the same reason");
+            return run(minDuration, Optional.empty(), MultiProcessCluster.faultTestNodes(directory));
+        }
+        try (VirtualHosts hosts = new VirtualHosts(MultiProcessCluster.NODES, directory)) {
+            return runOn(hosts, minDuration);
+        }
+    }
+
+    /** Runs PostgreSQL on its node's host, so that the node can reach it even when partitioned. */
+    private List<String> runOn(VirtualHosts hosts, Duration minDuration) throws IOException, InterruptedException {
+        MultiProcessCluster.Program nodeProgram = MultiProcessCluster.faultTestNodes(directory);
+        if (!Tool.POSTGRESQL.isAvailable()) {
+            log("left out: a node on PostgreSQL, since its server is not installed");
+            return run(minDuration, Optional.of(hosts), nodeProgram);
+        }
+        try (PostgresServer server = PostgresServer.inNamespace(hosts.network().commandPrefix(POSTGRES_NODE))) {
+            log("%s keeps its rows in PostgreSQL", MultiProcessCluster.name(POSTGRES_NODE));
+            return run(minDuration, Optional.of(hosts), nodeProgram.withPostgres(POSTGRES_NODE, server.url("postgres")));
+        }
+    }
+
+    private List<String> run(Duration minDuration, Optional<VirtualHosts> hosts, MultiProcessCluster.Program program)
+            throws IOException, InterruptedException {
+        return runUnderLoad(hosts, program, new RequestTracker(1), (cluster, clients) -> {
+            long deadline = System.nanoTime() + minDuration.toNanos();
+            int rounds = 0;
+            do {
+                List<NodeFault> faults = NodeFault.supported(hosts.isPresent(), random);
+                for (NodeFault fault : minDuration.isZero() ? NodeFault.onePerCategory(faults) : faults) {
+                    if (violations.isEmpty()) {
+                        runRound(rounds++, fault, minDuration.isZero() ? SHORT_FAULT_MILLIS : MAX_FAULT_MILLIS, cluster, clients);
+                    }
+                }
+            } while (violations.isEmpty() && clients.failure().isEmpty() && System.nanoTime() < deadline);
+        });
+    }
+
+    /**
+     * Restarts the nodes one at a time, as for an upgrade. A failed request is retried once on the next node, and must
+     * then succeed.
+     *
+     * @param times how often each node is restarted
+     * @return the violations; empty if there are none
+     */
+    public List<String> rollingRestart(int times) throws IOException, InterruptedException {
+        RequestTracker requests = new RequestTracker(2);
+        return runUnderLoad(Optional.empty(), MultiProcessCluster.faultTestNodes(directory), requests, (cluster, clients) -> {
+            for (int round = 0; round < times * MultiProcessCluster.NODES && violations.isEmpty(); round++) {
+                restart(round % MultiProcessCluster.NODES, cluster, clients);
+            }
+            clients.close();
+            log("%s", requests);
+            if (requests.failed() > 0) {
+                violations.add(requests.failed() + " requests failed although they were repeated");
+            }
+        });
+    }
+
+    private void restart(int node, MultiProcessCluster cluster, FaultTestWorkload clients)
+            throws IOException, InterruptedException {
+        String message = MultiProcessCluster.name(node) + ", which led " + cluster.shardsLedBy(node) + ",";
+        long start = System.nanoTime();
+        cluster.stop(node);
+        long stopped = System.nanoTime();
+        cluster.start(node);
+        cluster.awaitReady(node);
+        log(
+                "%s stopped in %.1f s, back after %.1f s",
+                message, (stopped - start) / 1e9, (System.nanoTime() - stopped) / 1e9);
+        awaitProgressInEachShard(cluster, clients, clients.completionsByShard(), "after " + message + " was restarted");
+    }
+
+    /** The sequence of faults to apply to the nodes. */
+    @FunctionalInterface
+    private interface FaultScript {
+        void run(MultiProcessCluster cluster, FaultTestWorkload clients) throws IOException, InterruptedException;
+    }
+
+    private List<String> runUnderLoad(
+            Optional<VirtualHosts> hosts, MultiProcessCluster.Program program, RequestTracker requests, FaultScript script)
+            throws IOException, InterruptedException {
+        ClientCallLog callLog = new ClientCallLog(directory.resolve("notebook"));
+        try (MultiProcessCluster cluster = MultiProcessCluster.launch(directory, hosts, program);
+                FaultTestWorkload clients = new FaultTestWorkload(cluster, CLIENTS, THINK_MILLIS, seed, requests, callLog)) {
+            log("people work");
+            cluster.addShard(ConsistencyChecker.EAST, ConsistencyChecker.EAST);
+            awaitProgressInEachShard(cluster, clients, Map.of(), "the beginning");
+            log("a second shard was added, and they work in both");
+            script.run(cluster, clients);
+            clients.close();
+            log("nobody works any more; the nodes are asked what they hold");
+            violations.addAll(new PostRunVerifier(cluster, clients, directory.resolve("notebook")).verify());
+            log(
+                    "%d cases, completions acknowledged: %s, not answered: %s; %d faults",
+                    clients.cases().size(), clients.completionsByShard(), clients.errorCounts(), violations.size());
+        }
+        violations.forEach(out::println);
+        return violations;
+    }
+
+    private void runRound(int round, NodeFault fault, int maxMillis, MultiProcessCluster cluster, FaultTestWorkload clients)
+            throws IOException, InterruptedException {
+        boolean atLeader = random.nextBoolean();
+        int other = 1 + random.nextInt(MultiProcessCluster.NODES - 1);
+        int millis = MIN_FAULT_MILLIS + random.nextInt(maxMillis - MIN_FAULT_MILLIS);
+        Random severity = new Random(random.nextLong());
+        int leader = cluster.awaitLeader(
+                cluster.shards().get(round % cluster.shards().size()));
+        int node = atLeader ? leader : (leader + other) % MultiProcessCluster.NODES;
+        String message = "round " + round + ": " + MultiProcessCluster.name(node) + ", which led " + cluster.shardsLedBy(node) + ", "
+                + fault;
+        int before = clients.completions();
+        Map<String, Integer> beforeByShard = clients.completionsByShard();
+        long injectedAt = System.nanoTime();
+        fault.inject(cluster, node, severity);
+        TimeUnit.MILLISECONDS.sleep(millis);
+        awaitProgressInEachShard(cluster, clients, beforeByShard, message);
+        fault.heal(cluster, node);
+        long healedAt = System.nanoTime();
+        int meanwhile = clients.completions();
+        await(clients, () -> clients.completions() > meanwhile, "after " + message);
+        cluster.awaitReady(node);
+        log(
+                "%s for %.1f s, back after %.1f s, %d completions",
+                message, (healedAt - injectedAt) / 1e9, (System.nanoTime() - healedAt) / 1e9, clients.completions() - before);
+    }
+
+    /** Waits for a completion in every shard, which must happen however long one of the three nodes is down. */
+    private void awaitProgressInEachShard(
+            MultiProcessCluster cluster, FaultTestWorkload clients, Map<String, Integer> before, String meanwhile)
+            throws InterruptedException {
+        for (String shard : cluster.shards()) {
+            await(
+                    clients,
+                    () -> clients.completionsByShard().getOrDefault(shard, 0) > before.getOrDefault(shard, 0),
+                    "in " + shard + ", " + meanwhile);
+        }
+    }
+
+    private void await(FaultTestWorkload clients, BooleanSupplier done, String meanwhile) throws InterruptedException {
+        long deadline = System.nanoTime() + STALL_TIMEOUT.toNanos();
+        while (!done.getAsBoolean() && clients.failure().isEmpty()) {
+            if (System.nanoTime() > deadline) {
+                violations.add("nobody could complete anything for " + STALL_TIMEOUT.toSeconds() + " s, " + meanwhile);
+                return;
+            }
+            TimeUnit.MILLISECONDS.sleep(10);
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package org.chancery.perf.gate;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.fixtures.PostgresServer;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.perf.SampleSummary;
+
+/**
+ * Runs the same business registration load on three variants in interleaved blocks: gated by three voters on H2,
+ * ungated on H2, and ungated on PostgreSQL with fsync. Prints per-block ratios, bytes per record and a breakdown of
+ * commit time.
+ */
+public final class CommitGateBench {
+
+    private final int clients;
+    private final int seconds;
+    private final int rounds;
+    private final LoadBlockRunner blocks;
+
+    private CommitGateBench(int clients, int seconds, int rounds) {
+        this.clients = clients;
+        this.seconds = seconds;
+        this.rounds = rounds;
+        this.blocks = new LoadBlockRunner(clients, seconds);
+    }
+
+    /** Arguments: clients (8), seconds per block (10), rounds (5). */
+    public static void run(String[] arguments) throws Exception {
+        new CommitGateBench(argument(arguments, 0, 8), argument(arguments, 1, 10), argument(arguments, 2, 5)).run();
+    }
+
+    private static int argument(String[] arguments, int index, int fallback) {
+        return arguments.length > index ? Integer.parseInt(arguments[index]) : fallback;
+    }
+
+    private void run() throws Exception {
+        Path directory = Files.createTempDirectory("chancery-bench-gate");
+        CommitStepTimer times = new CommitStepTimer();
+        try (PostgresServer postgres = new PostgresServer();
+                LedgerNode ledgerNode =
+                        LedgerNode.start(LedgerNodeConfig.singleMachine("bench.chancery/gate", directory.resolve("ledger")));
+                EngineVariant gated = EngineVariant.gated(directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), times);
+                EngineVariant h2 = EngineVariant.ungated(
+                        "bare, H2",
+                        new EngineConfig.Database.H2(directory.resolve("bare")),
+                        ledgerNode.ledger(),
+                        ledgerNode.subjectKeys());
+                EngineVariant pg = EngineVariant.ungated(
+                        "bare, PostgreSQL with fsync",
+                        new EngineConfig.Database.Postgres(postgres.url("postgres"), PostgresServer.USER, ""),
+                        ledgerNode.ledger(),
+                        ledgerNode.subjectKeys())) {
+            measure(List.of(gated, h2, pg), times);
+            RecordSizeReport.of(ledgerNode.ledger(), Math.max(0, ledgerNode.ledger().head().size() - 5_000))
+                    .print();
+        } finally {
+            delete(directory);
+        }
+    }
+
+    private void measure(List<EngineVariant> variants, CommitStepTimer times) throws InterruptedException, ExecutionException {
+        System.out.printf(
+                "%d clients, blocks of %d s, %d rounds after one for warming up; a case is %d transactions%n",
+                clients, seconds, rounds, RegistrationWorkload.TRANSACTIONS);
+        Map<EngineVariant, List<Double>> rates = new HashMap<>();
+        for (int round = 0; round <= rounds; round++) {
+            if (round == 1) {
+                times.reset();
+            }
+            for (EngineVariant variant : variants) {
+                double rate = blocks.run(variant);
+                if (round > 0) {
+                    rates.computeIfAbsent(variant, v -> new ArrayList<>()).add(rate);
+                }
+                System.out.printf(
+                        Locale.ROOT,
+                        "  %s %-28s %7.1f transactions/s%n",
+                        round == 0 ? "warm-up" : "round " + round,
+                        variant.name(),
+                        rate);
+            }
+        }
+        List<Double> gated = rates.get(variants.get(0));
+        for (EngineVariant other : variants.subList(1, variants.size())) {
+            List<Double> others = rates.get(other);
+            double[] ratios = new double[rounds];
+            for (int i = 0; i < rounds; i++) {
+                ratios[i] = gated.get(i) / others.get(i);
+            }
+            System.out.printf("gated ÷ %s: median ratio %s%n", other.name(), SampleSummary.of(ratios));
+        }
+        double meanRate = gated.stream().mapToDouble(Double::doubleValue).average().orElse(0);
+        System.out.printf(
+                Locale.ROOT,
+                "a gated transaction takes %.2f ms for its client; of these %s%n",
+                1000.0 * clients / meanRate,
+                times.report());
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

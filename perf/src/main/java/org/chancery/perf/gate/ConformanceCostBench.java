@@ -1,0 +1,178 @@
+package org.chancery.perf.gate;
+
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineNode;
+import org.chancery.ledger.TreeHead;
+import org.chancery.ledger.ConformanceChecker;
+import org.chancery.ledger.ConformanceFinding;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.verify.VerifierKey;
+import org.chancery.ledger.witness.ConformanceAttestor;
+import org.chancery.ledger.witness.Witness;
+
+/**
+ * Measures the cost of checking a long conformant log from the start, the checker's memory use, and the cost of a
+ * witness restart. Reports the checking thread's CPU time, minus the time to generate entries, which replaces reading
+ * them.
+ */
+public final class ConformanceCostBench {
+
+    private static final String ORIGIN = "bench.chancery/judges";
+    private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(30);
+    private static final Pattern CASE = Pattern.compile("\"case\":\"([^\"]{20,})\"");
+    private static final int WARM_UP = 20_000;
+
+    /** The number of cases that run at the same time. */
+    private static final int CONCURRENT_CASES = 1_000;
+
+    /** More cases than a checker keeps in memory, so most entries belong to an evicted case. */
+    private static final int MANY_CONCURRENT_CASES = 20_000;
+
+    private final Path directory;
+    private final Engine engine;
+    private final SyntheticCaseLog log;
+
+    private ConformanceCostBench(Path directory, Engine engine, SyntheticCaseLog log) {
+        this.directory = directory;
+        this.engine = engine;
+        this.log = log;
+    }
+
+    /**
+     * @param directory a directory for temporary data, which the caller deletes
+     * @param entries the approximate number of entries to check
+     */
+    public static void run(Path directory, long entries) throws IOException, InterruptedException, ExecutionException {
+        try (LedgerNode ledgerNode = LedgerNode.start(
+                        new LedgerNodeConfig(ORIGIN, directory.resolve("log"), List.of(0, 0, 0), APPEND_TIMEOUT, 0));
+                Engine engine = EngineVariant.startEngine(directory.resolve("database"), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
+            long before = ledgerNode.ledger().head().size();
+            new RegistrationWorkload(engine.cases(), engine.tasks()).runCase(0, 1);
+            SyntheticCaseLog log = createLog(ledgerNode.ledger(), before, CONCURRENT_CASES);
+            long size = log.roundToWholeCases(entries);
+            System.out.printf(
+                    "JUDGES: %d entries, cases of P01 of %d entries each, %d at a time%n",
+                    size, log.entriesPerCase(), CONCURRENT_CASES);
+            ConformanceCostBench bench = new ConformanceCostBench(directory, engine, log);
+            bench.measureChecker(log.roundToWholeCases(WARM_UP), false);
+            bench.measureChecker(size, true);
+            TreeHead head = log.head(size);
+            bench.measureWitness(head, "fresh");
+            bench.measureWitness(head, "after a restart");
+            SyntheticCaseLog wideLog = createLog(ledgerNode.ledger(), before, MANY_CONCURRENT_CASES);
+            size = wideLog.roundToWholeCases(0);
+            new ConformanceCostBench(directory.resolve("crowd"), engine, wideLog)
+                    .measureWitness(wideLog.head(size), "fresh, %d entries of %d cases at a time".formatted(size, MANY_CONCURRENT_CASES));
+        }
+    }
+
+    private static SyntheticCaseLog createLog(Ledger ledger, long from, int concurrentCases) {
+        List<byte[]> before = new ArrayList<>();
+        List<byte[]> caseEntries = new ArrayList<>();
+        for (long leaf = 0; leaf < ledger.head().size(); leaf++) {
+            (leaf < from ? before : caseEntries).add(ledger.leaf(leaf).publicPart());
+        }
+        Matcher name = CASE.matcher(new String(caseEntries.getFirst(), StandardCharsets.UTF_8));
+        if (!name.find()) {
+            throw new IllegalStateException("the first entry names no case");
+        }
+        return new SyntheticCaseLog(before, caseEntries, name.group(1), concurrentCases);
+    }
+
+    /** Measures a standalone checker, which keeps all cases in memory. */
+    private void measureChecker(long size, boolean print) {
+        long generationNanos = cpuNanos();
+        for (long leaf = 0; leaf < size; leaf += log.entries(leaf, size).size()) {}
+        long start = cpuNanos();
+        generationNanos = start - generationNanos;
+        long heap = usedHeap();
+        start = cpuNanos();
+        ConformanceChecker checker = EngineNode.newConformanceChecker(hash -> engine.models().findByHash(hash));
+        List<ConformanceFinding> findings = new ArrayList<>();
+        long leaf = 0;
+        while (leaf < size) {
+            for (byte[] entry : log.entries(leaf, size)) {
+                findings.addAll(checker.check(leaf, entry));
+                leaf++;
+            }
+        }
+        double seconds = (cpuNanos() - start - generationNanos) / 1e9;
+        if (!findings.isEmpty()) {
+            throw new IllegalStateException(
+                    "the log is not lawful: " + findings.size() + " findings, first " + findings.getFirst());
+        }
+        if (print) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "  a judge that holds all cases: %.1f s, %.0f entries/s of processor time; it holds %d MB%n",
+                    seconds,
+                    size / seconds,
+                    usedHeap() - heap >> 20);
+        }
+        Reference.reachabilityFence(checker);
+    }
+
+    private void measureWitness(TreeHead head, String label) throws IOException {
+        VerifierKey key = new VerifierKey(ORIGIN, new byte[32]);
+        long heap = usedHeap();
+        long wall = System.nanoTime();
+        long start = cpuNanos();
+        try (Witness witness =
+                        Witness.open(directory.resolve("witness"), "bench.chancery/w", List.of(key), Clock.systemUTC());
+                ConformanceAttestor attestor = witness.createAttestor(
+                        ORIGIN, () -> EngineNode.newConformanceChecker(hash -> engine.models().findByHash(hash)))) {
+            attestor.attest(head, log);
+            double seconds = (System.nanoTime() - wall) / 1e9;
+            double busy = (cpuNanos() - start) / 1e9;
+            long retained = usedHeap() - heap;
+            long saveStart = System.nanoTime();
+            attestor.save();
+            System.out.printf(
+                    Locale.ROOT,
+                    "  a witness, %s: stated after %.2f s (%.2f s of processor time, entries made and certificates"
+                            + " signed); holds %d MB; state kept in %.0f ms, %.1f MB on the disk%n",
+                    label,
+                    seconds,
+                    busy,
+                    retained >> 20,
+                    (System.nanoTime() - saveStart) / 1e6,
+                    stateBytes() / 1e6);
+        }
+    }
+
+    private double stateBytes() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("witness"))) {
+            return files.filter(file -> file.getParent().endsWith("judge") && Files.isRegularFile(file))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
+    }
+
+    private static long cpuNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    }
+
+    /** Returns the heap bytes in use after garbage collection. */
+    private static long usedHeap() {
+        System.gc();
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    }
+}

@@ -1,0 +1,55 @@
+package org.chancery.perf.gate;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.stream.Stream;
+import org.chancery.engine.gate.CommitFailpoints;
+import org.chancery.ledger.Leaf;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+
+/** Runs a few business registration cases in sequence and reports the size of each kind of record. */
+public final class RecordSizeBench {
+
+    private RecordSizeBench() {}
+
+    /** Arguments: the number of cases (20), and a file for the last case's public parts, one per line. */
+    public static void run(String[] arguments) throws Exception {
+        int count = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 20;
+        Path directory = Files.createTempDirectory("chancery-bench-records");
+        try (LedgerNode ledgerNode =
+                        LedgerNode.start(LedgerNodeConfig.singleMachine("bench.chancery/records", directory.resolve("ledger")));
+                EngineVariant gated =
+                        EngineVariant.gated(directory.resolve("gated"), ledgerNode.ledger(), ledgerNode.subjectKeys(), CommitFailpoints.NONE)) {
+            RegistrationWorkload load = new RegistrationWorkload(gated.cases(), gated.tasks());
+            long last = 0;
+            for (int serial = 0; serial < count; serial++) {
+                last = ledgerNode.ledger().head().size();
+                load.runCase(0, serial);
+            }
+            RecordSizeReport.of(ledgerNode.ledger(), 0).print();
+            if (arguments.length > 1) {
+                StringBuilder parts = new StringBuilder();
+                for (Leaf leaf :
+                        ledgerNode.ledger().leaves(last, ledgerNode.ledger().head().size())) {
+                    parts.append(new String(leaf.publicPart(), StandardCharsets.UTF_8))
+                            .append('\n');
+                }
+                Files.writeString(Path.of(arguments[1]), parts);
+            }
+        } finally {
+            delete(directory);
+        }
+    }
+
+    private static void delete(Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+}

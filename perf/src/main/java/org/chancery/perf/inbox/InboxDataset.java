@@ -1,0 +1,81 @@
+package org.chancery.perf.inbox;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineNode;
+import org.chancery.engine.IntegrityService;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.perf.gate.EngineVariant;
+
+/**
+ * A data directory with the given numbers of open and closed tasks, which the application opens with {@link #ORIGIN}.
+ */
+record InboxDataset(Path data, int open, int closed) {
+
+    static final String ORIGIN = "bench.chancery/inbox";
+
+    private static final Duration INTEGRITY_CHECK_TIMEOUT = Duration.ofHours(1);
+
+    /**
+     * Writes the data that earlier runs have not.
+     *
+     * @throws IOException if the directory holds different data, or its database does not match its ledger
+     */
+    void populate() throws IOException {
+        Path sizesFile = data.resolve("sizes");
+        Path completeMarker = data.resolve("filled");
+        String sizes = open + " open, " + closed + " closed";
+        if (!Files.exists(data)) {
+            Files.setPosixFilePermissions(Files.createDirectories(data), PosixFilePermissions.fromString("rwx------"));
+            Files.writeString(sizesFile, sizes);
+        }
+        if (!Files.exists(sizesFile) || !Files.readString(sizesFile).equals(sizes)) {
+            throw new IOException(data + " was not begun with " + sizes + "; delete it, or name another folder");
+        }
+        if (Files.exists(completeMarker)) {
+            return;
+        }
+        long start = System.nanoTime();
+        try (LedgerNode ledgerNode = LedgerNode.start(LedgerNodeConfig.singleMachine(ORIGIN, data));
+                Engine engine = EngineNode.start(config(), ledgerNode.ledger(), ledgerNode.subjectKeys())) {
+            BulkCaseLoader loader = new BulkCaseLoader(engine, ledgerNode.subjectKeys(), Clock.systemUTC());
+            // Avoids the common pool, which Ratis needs and which has only one thread on two cores.
+            CompletableFuture<Void> closedTasks = CompletableFuture.runAsync(
+                    () -> loader.loadClosedTasks(closed), Thread.ofPlatform().daemon()::start);
+            loader.loadOpenTasks(open);
+            closedTasks.join();
+            System.out.printf(Locale.ROOT, "%,d open and %,d closed tasks: %.0f s%n", open, closed, secondsSince(start));
+            IntegrityService.Status status = engine.integrity().check(INTEGRITY_CHECK_TIMEOUT);
+            if (status.checked().isEmpty() || !status.isConsistent()) {
+                throw new IOException("the database in " + data + " is not what its ledger says: " + status);
+            }
+            System.out.printf(Locale.ROOT, "%,d rows are what the ledger says: %.0f s%n", status.rows(), secondsSince(start));
+        }
+        ClerkAccounts.write(data);
+        Files.createFile(completeMarker);
+    }
+
+    private EngineConfig config() {
+        EngineConfig base = EngineVariant.config(new EngineConfig.Database.H2(data.resolve("engine/h2")));
+        List<ServiceBundle> services = new ArrayList<>(base.services());
+        services.add(PermitServiceFixture.bundle());
+        return new EngineConfig(base.nodeId(), base.database(), base.clock(), services, base.checks(), false)
+                .withDataDirectory(data.resolve("engine"));
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
+    }
+}

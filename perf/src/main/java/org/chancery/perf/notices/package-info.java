@@ -1,2 +1,0 @@
-/** Measures how quickly applicants are notified. */
-package org.chancery.perf.notices;

@@ -1,0 +1,2 @@
+/** Measures how quickly applicants are notified. */
+package org.chancery.perf.notifications;

@@ -1,0 +1,26 @@
+package org.chancery.perf.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RequestTrackerTest {
+
+    private final RequestTracker requests = new RequestTracker(2);
+
+    @Test
+    void eachCountsOnceAndHasFailedAfterItsLastAttempt() {
+        assertThat(requestWithResponses("told ok")).contains("ok");
+        assertThat(requestWithResponses("refused stopping", "told ok")).contains("ok");
+        assertThat(requestWithResponses("refused dead", "unknown silent", "told too late")).isEmpty();
+
+        assertThat(requests.failed()).isOne();
+        assertThat(requests.toString()).startsWith("3 requests: 1 answered at once, 1 when repeated, 1 failed;");
+    }
+
+    private Optional<String> requestWithResponses(String... responses) {
+        return requests.execute(Stream.of(responses).map(NodeResponse::parse).iterator()::next);
+    }
+}

@@ -1,0 +1,48 @@
+package org.chancery;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.engine.identity.ActorContext;
+
+/** Wraps the engine's REST filter, so that each request runs as its authenticated user. */
+record ActorContextFilter(Filter delegate) implements Filter {
+
+    @Override
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        try {
+            ActorContext.runAs(CurrentUser.actor(), () -> invokeDelegate(request, response, chain));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        } catch (UncheckedServletException e) {
+            throw e.cause;
+        }
+    }
+
+    private void invokeDelegate(ServletRequest request, ServletResponse response, FilterChain chain) {
+        try {
+            delegate.doFilter(request, response, chain);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (ServletException e) {
+            throw new UncheckedServletException(e);
+        }
+    }
+
+    /** Carries a checked servlet exception out of a lambda. */
+    private static final class UncheckedServletException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        private final ServletException cause;
+
+        UncheckedServletException(ServletException cause) {
+            super(cause);
+            this.cause = cause;
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package org.chancery;
+
+import com.vaadin.flow.server.VaadinServiceInitListener;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.DemoAccounts;
+import org.chancery.console.security.ErasedNameCleaner;
+import org.chancery.console.security.OperatorToken;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.PasswordReauthenticator;
+import org.chancery.console.api.LogKeyFile;
+import org.chancery.console.api.AnonymousRateLimiter;
+import org.chancery.console.city.CaseEvidenceController;
+import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.console.erasures.ErasureFormatter;
+import org.chancery.console.inbox.TaskPanelFactory;
+import org.chancery.console.documents.DocumentPanelFactory;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.UserPreferences;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.SessionMessages;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.console.workbench.NewServiceTemplate;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.processes.StarterServiceTemplate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.crypto.password.PasswordEncoder;
+
+/** Beans shared by the console views. */
+@Configuration(proxyBeanMethods = false)
+class ConsoleConfiguration {
+
+    @Bean
+    AccountStore accounts(DataDirectory folder, PasswordEncoder encoder, Environment environment) {
+        AccountStore accounts = new AccountStore(folder.path());
+        if (environment.acceptsProfiles(Profiles.of("demo"))) {
+            DemoAccounts.createMissing(accounts, encoder);
+        }
+        return accounts;
+    }
+
+    @Bean
+    DisplayNameResolver people(AccountStore accounts, ShardedEngine engine) {
+        return new DisplayNameResolver(accounts, engine::isErased);
+    }
+
+    @Bean
+    ErasedNameCleaner erasedNames(AccountStore accounts, ShardedEngine engine) {
+        return new ErasedNameCleaner(accounts, engine::isErased);
+    }
+
+    @Bean
+    MessageBundles texts() {
+        return new MessageBundles(List.of("org.chancery.console.messages", "org.chancery.engine.messages"));
+    }
+
+    @Bean
+    WorkbenchContext bench(
+            Engine engine,
+            MessageBundles texts,
+            ModelTextCache models,
+            ErrorMessages refusals,
+            DisplayNameResolver people,
+            DateTimeFormats time,
+            UiChangeBroadcaster live) {
+        return new WorkbenchContext(engine, texts, models, refusals, people, time, live);
+    }
+
+    @Bean
+    NewServiceTemplate beginning() {
+        return StarterServiceTemplate::files;
+    }
+
+    @Bean
+    PasswordReauthenticator reassurance(AuthenticationManager passwords) {
+        return new PasswordReauthenticator(passwords);
+    }
+
+    @Bean
+    DateTimeFormats officeTime(ChanceryProperties properties) {
+        return new DateTimeFormats(properties.zone());
+    }
+
+    @Bean
+    ErrorMessages refusals(MessageBundles texts, DisplayNameResolver people, DateTimeFormats time) {
+        return new ErrorMessages(texts, people, time);
+    }
+
+    @Bean
+    ErasureFormatter erasureWords(MessageBundles texts, DisplayNameResolver people, DateTimeFormats time) {
+        return new ErasureFormatter(texts, people, time);
+    }
+
+    @Bean
+    ModelTextCache modelTexts(Engine engine) {
+        return new ModelTextCache(engine);
+    }
+
+    @Bean
+    UiChangeBroadcaster liveChanges(Engine engine, ShardRegistry shards) {
+        return new UiChangeBroadcaster(engine, shards);
+    }
+
+    @Bean
+    TaskPanelFactory taskPanels(
+            Engine engine,
+            ModelTextCache modelTexts,
+            ErrorMessages refusals,
+            DisplayNameResolver people,
+            MessageBundles texts,
+            DateTimeFormats time,
+            DocumentPanelFactory folders,
+            CaseEvidenceController exhibits,
+            SlaPanelFactory clocks,
+            UiChangeBroadcaster live) {
+        return new TaskPanelFactory(engine, modelTexts, refusals, people, texts, time, folders, exhibits, clocks, live);
+    }
+
+    @Bean
+    static OperatorToken operatorToken(DataDirectory folder, ChanceryProperties properties) {
+        Path configured = properties.operatorToken();
+        boolean useDefault = configured.toString().isEmpty();
+        return OperatorToken.load(useDefault ? folder.path().resolve("node.token") : configured, useDefault);
+    }
+
+    @Bean
+    AnonymousRateLimiter strangersPace(ChanceryProperties properties, Clock clock) {
+        ChanceryProperties.AnonymousRateLimit limit = properties.strangers();
+        return new AnonymousRateLimiter(limit.burst(), limit.perMinute(), clock);
+    }
+
+    @Bean
+    LogKeyFile logKeyFile(DataDirectory folder) {
+        return new LogKeyFile(folder.path().resolve("log.vkey"));
+    }
+
+    @Bean
+    VaadinServiceInitListener preferences() {
+        return new UserPreferences();
+    }
+
+    @Bean
+    VaadinServiceInitListener sessionMessages(MessageBundles texts) {
+        return new SessionMessages(texts);
+    }
+
+    @Bean
+    Clock clock() {
+        return Clock.systemUTC();
+    }
+}

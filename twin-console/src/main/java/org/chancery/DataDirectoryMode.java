@@ -1,0 +1,119 @@
+package org.chancery;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import org.chancery.console.security.UserAccount;
+import org.chancery.console.security.AccountStore;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/**
+ * The mode of a data directory, fixed on first start and stored in its {@code purpose} file. Demo passwords are public,
+ * so demo mode must never open a production directory, and a demo log must never be continued in production.
+ */
+enum DataDirectoryMode {
+    DEMO,
+    PRODUCTION;
+
+    private static final String FILE = "purpose";
+
+    static DataDirectoryMode of(Environment environment) {
+        return environment.acceptsProfiles(Profiles.of("demo")) ? DEMO : PRODUCTION;
+    }
+
+    /** Thrown if the directory has a different mode; nothing was changed. */
+    static final class MismatchException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private MismatchException(String problem, String advice) {
+            super(problem + " Nothing was started or changed. " + advice);
+        }
+    }
+
+    /**
+     * Checks the directory's mode, or stores it if none is set yet.
+     *
+     * @param accounts the accounts in the directory
+     * @throws MismatchException if the directory has a different mode
+     * @throws DataDirectory.UnusableException if the mode file cannot be read or written
+     */
+    static void checkOrInitialize(Path directory, DataDirectoryMode requested, AccountStore accounts) {
+        Optional<DataDirectoryMode> stored = read(directory);
+        DataDirectoryMode found = stored.orElseGet(() -> inferFromAccounts(accounts).orElse(requested));
+        if (requested == DEMO) {
+            accounts.all().stream()
+                    .filter(account -> !account.demo())
+                    .map(UserAccount::username)
+                    .sorted()
+                    .findFirst()
+                    .ifPresent(real -> rejectDemo(
+                            directory,
+                            "its accounts.json holds accounts of real people ('" + real
+                                    + "' is not marked as a demo account)"));
+        }
+        if (found != requested) {
+            if (requested == DEMO) {
+                rejectDemo(directory, "it was created without the demo profile");
+            }
+            throw new MismatchException(
+                    "The data directory " + directory
+                            + " was created in demo mode, in which anyone could sign in as any user.",
+                    "Choose another directory with --data, or start it with the demo profile.");
+        }
+        if (stored.isEmpty()) {
+            write(directory, requested);
+        }
+    }
+
+    /** Infers the mode of a directory that predates the mode file. */
+    private static Optional<DataDirectoryMode> inferFromAccounts(AccountStore accounts) {
+        return accounts.isEmpty()
+                ? Optional.empty()
+                : Optional.of(accounts.all().stream().allMatch(UserAccount::demo) ? DEMO : PRODUCTION);
+    }
+
+    private static void rejectDemo(Path directory, String reason) {
+        throw new MismatchException(
+                "The demo profile, the default for 'run', lets anyone sign in with a published password, and "
+                        + directory + " is not a demo directory: " + reason + ".",
+                "Start it with SPRING_PROFILES_ACTIVE=prod, or choose another directory with --data.");
+    }
+
+    private static Optional<DataDirectoryMode> read(Path directory) {
+        Path file = directory.resolve(FILE);
+        try {
+            if (!Files.exists(file)) {
+                return Optional.empty();
+            }
+            String code = Files.readString(file).strip();
+            return Optional.of(Arrays.stream(values())
+                    .filter(mode -> mode.code().equals(code))
+                    .findFirst()
+                    .orElseThrow(() -> new MismatchException(
+                            file + " does not contain a valid mode.",
+                            "It must contain 'demo' or 'production': correct it and start again.")));
+        } catch (IOException e) {
+            throw new DataDirectory.UnusableException(directory, e);
+        }
+    }
+
+    /** Writes a temporary file and renames it, so that a crash cannot leave an empty file. */
+    private static void write(Path directory, DataDirectoryMode mode) {
+        try {
+            Path temporary = directory.resolve(FILE + ".new");
+            Files.writeString(temporary, mode.code() + "\n");
+            Files.move(temporary, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new DataDirectory.UnusableException(directory, e);
+        }
+    }
+
+    private String code() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,355 @@
+package org.chancery;
+
+import com.vaadin.flow.component.html.H2;
+import jakarta.servlet.Filter;
+import jakarta.servlet.Servlet;
+import jakarta.servlet.ServletContextListener;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.ReadConsistencyFilter;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.DocumentPolicy;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineConfig;
+import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.NotificationChannel;
+import org.chancery.engine.ServiceBundle;
+import org.chancery.engine.ShardedEngine;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.ledger.ClusterSetup;
+import org.chancery.ledger.DiskSpace;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.NodeSigningKey;
+import org.chancery.ledger.LedgerNode;
+import org.chancery.ledger.LedgerNodeConfig;
+import org.chancery.ledger.SigningConfig;
+import org.chancery.processes.city.CityServiceBundles;
+import org.chancery.processes.est.BusinessRegistrationChecks;
+import org.chancery.processes.est.BusinessRegistrationBundle;
+import org.chancery.processes.evl.ServiceRatingBundle;
+import org.chancery.rules.InvalidCalendarException;
+import org.chancery.rules.HolidayCalendar;
+import org.chancery.rules.LegalClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.web.server.autoconfigure.ServerProperties;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
+import org.springframework.boot.web.servlet.ServletListenerRegistrationBean;
+import org.springframework.boot.web.servlet.ServletRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Configures the node's data directory, ledger voters and engine. They are closed in reverse order. */
+@Configuration(proxyBeanMethods = false)
+class NodeConfiguration {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeConfiguration.class);
+
+    private static final String ENGINE_REST = "/engine-rest/*";
+    /** Number of days before the calendars end from which each start logs a warning. */
+    private static final int CALENDAR_WARNING_DAYS = 60;
+
+    private static final Duration APPEND_TIMEOUT = Duration.ofSeconds(4);
+    private static final int WITNESSES = 2;
+
+    /** Created first, so that problems with the directory are reported before a voter starts. */
+    @Bean
+    static DataDirectory dataFolder(ChanceryProperties properties, Environment environment) throws IOException {
+        DataDirectory directory = DataDirectory.acquire(properties.data());
+        try {
+            DataDirectoryMode.checkOrInitialize(directory.path(), DataDirectoryMode.of(environment), new AccountStore(directory.path()));
+            return directory;
+        } catch (RuntimeException rejected) {
+            directory.close();
+            throw rejected;
+        }
+    }
+
+    @Bean
+    static DiskSpace diskSpace(DataDirectory folder, ChanceryProperties properties) {
+        return DiskSpace.of(folder.path(), properties.diskFloor().toBytes());
+    }
+
+    /** @param readable injected only so that configuration errors are reported before a voter starts */
+    @Bean
+    LedgerNode quorum(DataDirectory folder, ChanceryProperties properties, EngineConfig readable, DiskSpace disk) {
+        return start(folder, properties, disk);
+    }
+
+    static LedgerNode start(DataDirectory directory, ChanceryProperties properties, DiskSpace disk) {
+        LedgerNodeConfig config = ledgerNodeConfig(directory.path(), properties).withDiskSpace(disk);
+        if (disk.isLow() && !LedgerNode.isInitialized(config)) {
+            throw new DiskFullException(directory.path(), disk);
+        }
+        return LedgerNode.start(config);
+    }
+
+    /** Thrown if a new log would be created on a nearly full disk. An existing log can still be read. */
+    static final class DiskFullException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private DiskFullException(Path directory, DiskSpace disk) {
+            super("The disk of " + directory + " is nearly full: " + disk.describe()
+                    + ". Nothing was started; free some space, choose another directory with --data, or lower the limit"
+                    + " (CHANCERY_DISKFLOOR).");
+        }
+    }
+
+    static LedgerNode start(DataDirectory directory, ChanceryProperties properties) {
+        return LedgerNode.start(ledgerNodeConfig(directory.path(), properties));
+    }
+
+    static LedgerNodeConfig ledgerNodeConfig(Path directory, ChanceryProperties properties) {
+        return new LedgerNodeConfig(
+                properties.origin(),
+                directory,
+                properties.voters().ports(),
+                APPEND_TIMEOUT,
+                WITNESSES,
+                signingConfig(properties.signatures()));
+    }
+
+    private static SigningConfig signingConfig(ChanceryProperties.Signatures settings) {
+        return new SigningConfig(settings.further(), token(settings.token()));
+    }
+
+    private static Optional<SigningConfig.Token> token(ChanceryProperties.Token token) {
+        return token.library().toString().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new SigningConfig.Token(token.library(), token.slot(), token.key(), token.pinFile()));
+    }
+
+    /** Returns this node's record signing key, if signing is enabled. The key is created on first use. */
+    static Optional<NodeSigningKey> recordKey(Path directory, String node, ChanceryProperties.Signatures settings) {
+        String label = settings.token().recordsKey();
+        return switch (settings.records()) {
+            case NONE -> Optional.empty();
+            case ED25519 -> Optional.of(NodeSigningKey.fromFile(directory, node, NodeSigningKey.Algorithm.ED25519));
+            case SM2 -> Optional.of(NodeSigningKey.fromFile(directory, node, NodeSigningKey.Algorithm.SM2));
+            case P256 ->
+                Optional.of(token(settings.token())
+                        .filter(token -> !label.isEmpty())
+                        .map(token -> NodeSigningKey.fromToken(token.withLabel(label), node))
+                        .orElseGet(() -> NodeSigningKey.fromFile(directory, node, NodeSigningKey.Algorithm.P256)));
+        };
+    }
+
+    @Bean
+    EngineConfig engineConfig(
+            ChanceryProperties properties,
+            Environment environment,
+            Clock clock,
+            HolidayCalendar calendar,
+            ObjectProvider<NotificationChannel> channels,
+            DocumentPolicy documents) {
+        boolean city = environment.getProperty("chancery.city.enabled", Boolean.class, false);
+        return config(properties, city, clock, calendar)
+                .withDocumentPolicy(documents)
+                .withChannels(channels.orderedStream().toList());
+    }
+
+    @Bean
+    ShardedEngine engine(LedgerNode quorum, EngineConfig config, DataDirectory folder, ChanceryProperties properties) {
+        EngineConfig named = config.withNodeId(nodeName(quorum.ledger()));
+        EngineConfig signing = recordKey(folder.path(), named.nodeId(), properties.signatures())
+                .map(named::withRecordKey)
+                .orElse(named);
+        ShardedEngine engine = ShardedEngine.start(signing, quorum.ledger(), quorum.subjectKeys());
+        quorum.ledger().witnesses().startChecking(engine::newConformanceChecker);
+        return engine;
+    }
+
+    /** The engine closes the shards. */
+    @Bean(destroyMethod = "")
+    ShardRegistry shards(ShardedEngine engine) {
+        return engine.shards();
+    }
+
+    /** Returns the name that identifies this node in records. */
+    static String nodeName(Ledger ledger) {
+        return ledger.messaging()
+                .map(members -> members.self().replace("voter", "engine"))
+                .orElse("engine-1");
+    }
+
+    /** @param city whether the twin is enabled; city cases have no workers without it */
+    static EngineConfig config(ChanceryProperties properties, boolean city, Clock clock, HolidayCalendar calendar) {
+        LegalClock legal = new LegalClock(calendar, properties.zone(), LegalClock.DEFAULT_CLOSING_TIME);
+        if (legal.toLocalDate(clock.instant()).plusDays(CALENDAR_WARNING_DAYS).isAfter(calendar.lastDay())) {
+            LOG.warn(
+                    "The calendars end on {}. Commands that need a later deadline, including new applications, are rejected:"
+                            + " add the next year's file (OPERATING, deadlines) and restart",
+                    calendar.lastDay());
+        }
+        List<ServiceBundle> services = new ArrayList<>(List.of(ServiceRatingBundle.bundle(legal), BusinessRegistrationBundle.bundle(legal)));
+        if (city) {
+            services.addAll(CityServiceBundles.bundles(legal));
+        }
+        return new EngineConfig("engine-1", database(properties), clock, services, BusinessRegistrationChecks.all(clock, legal), true)
+                .withDataDirectory(properties.data().resolve("engine"))
+                .withDirectDeployment(properties.directDeployment());
+    }
+
+    /** @throws CalendarLoadException if the custom calendars are unusable; there is no fallback */
+    @Bean
+    static HolidayCalendar calendar(ChanceryProperties properties) {
+        boolean named = !properties.calendars().toString().isEmpty();
+        Path directory = named ? properties.calendars() : properties.data().resolve("calendars");
+        if (!named && !Files.isDirectory(directory)) {
+            return HolidayCalendar.china();
+        }
+        try {
+            return HolidayCalendar.china().withOverrides(directory, new CalendarSignatures(properties.data())::isApproved);
+        } catch (InvalidCalendarException | UncheckedIOException e) {
+            throw new CalendarLoadException(e);
+        }
+    }
+
+    /** Thrown if the custom holiday calendars cannot be read. */
+    static final class CalendarLoadException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private CalendarLoadException(RuntimeException cause) {
+            super(
+                    "The office's holidays cannot be used: " + cause.getMessage()
+                            + ". Nothing was started and no deadline was changed; correct the file and start again.",
+                    cause);
+        }
+    }
+
+    @Bean
+    EngineRestEndpoint engineRest(Engine engine) {
+        return EngineRestEndpoint.of(engine);
+    }
+
+    @Bean
+    ServletRegistrationBean<Servlet> engineRestServlet(EngineRestEndpoint rest) {
+        ServletRegistrationBean<Servlet> servlet = new ServletRegistrationBean<>(rest.servlet(), ENGINE_REST);
+        servlet.setAsyncSupported(true);
+        servlet.setLoadOnStartup(-1); // initialise on first request, so that the console starts faster
+        return servlet;
+    }
+
+    /** Runs first, so that the log output of all other filters includes the trace id. */
+    @Bean
+    FilterRegistrationBean<Filter> traceFilter(ShardRegistry shards) {
+        FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new TraceFilter(shards));
+        filter.setAsyncSupported(true);
+        filter.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return filter;
+    }
+
+    /** Runs after the security filters, which identify the caller. */
+    @Bean
+    FilterRegistrationBean<Filter> engineRestFilter(EngineRestEndpoint rest) {
+        FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new ActorContextFilter(rest.filter()));
+        filter.addUrlPatterns(ENGINE_REST);
+        filter.setAsyncSupported(true);
+        filter.setOrder(Ordered.LOWEST_PRECEDENCE);
+        return filter;
+    }
+
+    /** Runs after the security filters and before any read or forwarding. */
+    @Bean
+    FilterRegistrationBean<Filter> shownEntries(ShardRegistry shards, MessageBundles texts) {
+        FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(new ReadConsistencyFilter(shards, texts));
+        filter.addUrlPatterns(ENGINE_REST, "/api/cases/*");
+        filter.setAsyncSupported(true);
+        filter.setOrder(Ordered.LOWEST_PRECEDENCE - 2);
+        return filter;
+    }
+
+    /** Runs between the security filters and the engine's filter. */
+    @Bean
+    @Conditional(ClusterCondition.class)
+    FilterRegistrationBean<Filter> engineRestRelay(
+            Engine engine, ShardRegistry shards, Environment environment, ServerProperties server, SslBundles certificates) {
+        LocalConsoleClient localClient = LocalConsoleClient.of(
+                server.getSsl(),
+                certificates,
+                () -> environment.getProperty("server.address", "127.0.0.1") + ":"
+                        + environment.getRequiredProperty("local.server.port"));
+        FilterRegistrationBean<Filter> filter = new FilterRegistrationBean<>(
+                new RestForwardingFilter(shards, engine.ledger().messaging().orElseThrow(), localClient));
+        filter.addUrlPatterns(ENGINE_REST);
+        filter.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+        return filter;
+    }
+
+    /** Matches if the data directory belongs to a cluster node. */
+    static final class ClusterCondition implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return ClusterSetup.isNode(Path.of(context.getEnvironment().getProperty("chancery.data", "data")));
+        }
+    }
+
+    @Bean
+    ServletListenerRegistrationBean<ServletContextListener> engineRestListener(EngineRestEndpoint rest) {
+        return new ServletListenerRegistrationBean<>(rest.listener());
+    }
+
+    static EngineConfig.Database database(ChanceryProperties properties) {
+        ChanceryProperties.Database settings = properties.database();
+        return switch (settings.kind()) {
+            case H2 ->
+                new EngineConfig.Database.H2(properties.data().resolve("engine").resolve("h2"));
+            case POSTGRES -> new EngineConfig.Database.Postgres(settings.url(), settings.user(), readPassword(settings));
+        };
+    }
+
+    /** @throws PasswordFileException if the password file cannot be read */
+    private static String readPassword(ChanceryProperties.Database settings) {
+        Path file = settings.passwordFile();
+        if (file.toString().isEmpty() && !settings.password().isEmpty()) {
+            return settings.password();
+        }
+        try (var lines = Files.lines(file)) {
+            return lines.findFirst().orElse("");
+        } catch (IOException | UncheckedIOException e) {
+            throw new PasswordFileException(file, e);
+        }
+    }
+
+    /** Thrown if the database password cannot be read. */
+    static final class PasswordFileException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private PasswordFileException(Path file, Exception cause) {
+            super(
+                    (file.toString().isEmpty()
+                                    ? "No database password file is configured"
+                                    : "The database password cannot be read from " + file.toAbsolutePath() + " ("
+                                            + reason(cause) + ")")
+                            + ". No database was opened; set CHANCERY_DATABASE_PASSWORDFILE to a readable file, or set"
+                            + " CHANCERY_DATABASE_PASSWORD, and start again.",
+                    cause);
+        }
+
+        private static String reason(Exception cause) {
+            return switch (cause) {
+                case NoSuchFileException none -> "there is no such file";
+                case AccessDeniedException denied -> "this user may not read it";
+                default -> "it is not a text file in UTF-8";
+            };
+        }
+    }
+}

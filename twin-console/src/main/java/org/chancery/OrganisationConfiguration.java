@@ -1,0 +1,37 @@
+package org.chancery;
+
+import org.chancery.console.security.UserAccount;
+import org.chancery.console.security.AccountStore;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.organisation.OrganisationViewContext;
+import org.chancery.console.organisation.StaffSynchronizer;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/** Beans for the organisation views and for synchronising the staff list with the accounts. */
+@Configuration(proxyBeanMethods = false)
+class OrganisationConfiguration {
+
+    @Bean
+    OrganisationViewContext dutyScreens(Engine engine, ErrorMessages refusals, DisplayNameResolver people, MessageBundles texts) {
+        return new OrganisationViewContext(engine.backOffice().organisation(), refusals, people, texts);
+    }
+
+    /** Excludes accounts that cannot sign in, so that no tasks are assigned to them. */
+    @Bean
+    StaffSynchronizer staffRoll(AccountStore accounts, Engine engine, Environment environment) {
+        boolean demo = environment.acceptsProfiles(Profiles.of("demo"));
+        return new StaffSynchronizer(
+                        () -> accounts.all().stream()
+                                .filter(account -> demo || !account.demo())
+                                .map(UserAccount::actor)
+                                .toList(),
+                        engine.backOffice().organisation()::enrol)
+                .start();
+    }
+}

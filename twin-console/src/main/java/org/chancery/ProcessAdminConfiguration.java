@@ -1,0 +1,20 @@
+package org.chancery;
+
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Beans shared by the process administration views. */
+@Configuration(proxyBeanMethods = false)
+class ProcessAdminConfiguration {
+
+    @Bean
+    ProcessAdminContext workshop(Engine engine, ModelTextCache texts, ErrorMessages refusals, DisplayNameResolver people, DateTimeFormats time) {
+        return new ProcessAdminContext(engine, texts, refusals, people, time);
+    }
+}

@@ -1,0 +1,173 @@
+package org.chancery;
+
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.chancery.console.security.ReadConsistencyFilter;
+import org.chancery.engine.EngineRestEndpoint;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.engine.identity.RequestTraceContext;
+import org.chancery.ledger.ClusterMessaging;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Forwards Operaton REST calls from a standby to the leader of the shard in the URL. Reads are served locally, as are
+ * process starts and task commands, which the engine forwards itself.
+ *
+ * <p>The request travels over the cluster connections, and the leader repeats it against its own endpoint with the
+ * caller's credentials. It therefore passes the same checks, and no password crosses the network in plaintext.
+ */
+final class RestForwardingFilter implements Filter {
+
+    private static final String TOPIC = "engine-rest";
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    /** Interval for rechecking leadership while waiting, since a stopped or partitioned leader never responds. */
+    private static final Duration LEADER_CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private static final int MAX_BYTES = 8 * 1024 * 1024;
+
+    /** Headers that identify the caller and describe the content and the expected response. */
+    private static final List<String> REQUEST_HEADERS = List.of(
+            "Authorization", "Content-Type", "Accept", "Accept-Language", "Idempotency-Key", ReadConsistencyFilter.AFTER_HEADER);
+
+    private static final List<String> RESPONSE_HEADERS =
+            List.of("Content-Type", "Retry-After", "Location", TraceFilter.LEAF, ReadConsistencyFilter.SHOWS_HEADER);
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final ShardLeaderLocator leaders;
+    private final ClusterMessaging messaging;
+
+    /** @param site the scheme, host and port that the caller used */
+    private record ForwardedRequest(
+            String method, String site, String address, String client, Map<String, String> headers, byte[] body) {}
+
+    private record ForwardedResponse(int status, Map<String, String> headers, byte[] body) {}
+
+    /** @param messaging the main ledger's messaging, which carries the requests of all shards */
+    RestForwardingFilter(ShardRegistry shards, ClusterMessaging messaging, LocalConsoleClient localClient) {
+        this.leaders = new ShardLeaderLocator(shards, messaging);
+        this.messaging = messaging;
+        messaging.registerHandler(TOPIC, call -> JSON.writeValueAsBytes(execute(localClient, JSON.readValue(call, ForwardedRequest.class))));
+    }
+
+    @Override
+    public void doFilter(ServletRequest incoming, ServletResponse outgoing, FilterChain chain)
+            throws IOException, ServletException {
+        HttpServletRequest request = (HttpServletRequest) incoming;
+        String path = Objects.toString(request.getPathInfo(), "");
+        String shard = EngineRestEndpoint.shardForPath(path);
+        boolean local = request.getMethod().equals("GET")
+                || EngineRestEndpoint.isForwardedToLeader(request.getMethod(), path)
+                || request.getContentLengthLong() > MAX_BYTES;
+        Optional<String> leader = local ? Optional.empty() : leaders.awaitRemoteLeader(shard);
+        if (leader.isEmpty()) {
+            chain.doFilter(incoming, outgoing); // the engine rejects oversized requests, or reports why it cannot write
+            return;
+        }
+        ForwardedResponse reply = forward(shard, leader.get(), toForwardedRequest(request));
+        HttpServletResponse response = (HttpServletResponse) outgoing;
+        response.setStatus(reply.status());
+        reply.headers().forEach(response::setHeader);
+        response.getOutputStream().write(reply.body());
+    }
+
+    private static ForwardedRequest toForwardedRequest(HttpServletRequest request) throws IOException {
+        Map<String, String> headers = REQUEST_HEADERS.stream()
+                .filter(name -> request.getHeader(name) != null)
+                .collect(Collectors.toMap(name -> name, request::getHeader));
+        RequestTraceContext.current().ifPresent(trace -> headers.put(TraceFilter.PARENT, TraceFilter.formatHeader(trace)));
+        String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
+        StringBuffer url = request.getRequestURL();
+        return new ForwardedRequest(
+                request.getMethod(),
+                url.substring(0, url.length() - request.getRequestURI().length()),
+                request.getRequestURI() + query,
+                request.getRemoteAddr(),
+                headers,
+                request.getInputStream().readNBytes(MAX_BYTES));
+    }
+
+    private ForwardedResponse forward(String shard, String leader, ForwardedRequest call) {
+        Future<byte[]> future = CompletableFuture.supplyAsync(
+                () -> messaging.request(leader, TOPIC, JSON.writeValueAsBytes(call), TIMEOUT), Thread::startVirtualThread);
+        while (true) {
+            boolean stillLeader = leaders.knownLeader(shard).filter(leader::equals).isPresent();
+            try {
+                return JSON.readValue(future.get(LEADER_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS), ForwardedResponse.class);
+            } catch (TimeoutException timeout) {
+                if (!stillLeader) {
+                    return unknownOutcome(leader + " is no longer the leader");
+                }
+            } catch (ExecutionException failed) {
+                return unknownOutcome(failed.getCause().getMessage());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return unknownOutcome("this node is stopping");
+            }
+        }
+    }
+
+    /** The leader may have executed the request before it failed. */
+    private static ForwardedResponse unknownOutcome(String reason) {
+        Map<String, Object> body = Map.of(
+                "type", "UnknownOutcome",
+                "reason", "unknown-outcome",
+                "message",
+                        "The leader did not respond. It is not known whether the call took effect: check before you"
+                                + " repeat it, or repeat it with the same Idempotency-Key. (" + reason + ")");
+        return new ForwardedResponse(504, Map.of("Content-Type", "application/json"), JSON.writeValueAsBytes(body));
+    }
+
+    /** Executes a forwarded request on the leader. */
+    private static ForwardedResponse execute(LocalConsoleClient localClient, ForwardedRequest call) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(localClient.resolve(call.address()))
+                .timeout(TIMEOUT)
+                .header("X-Forwarded-For", call.client())
+                .method(call.method(), HttpRequest.BodyPublishers.ofByteArray(call.body()));
+        call.headers().forEach(request::header);
+        try {
+            HttpResponse<byte[]> response = localClient.client().send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            Map<String, String> headers = RESPONSE_HEADERS.stream()
+                    .filter(name -> response.headers().firstValue(name).isPresent())
+                    .collect(Collectors.toMap(
+                            name -> name,
+                            name -> response.headers().firstValue(name).orElseThrow()));
+            boolean json = headers.getOrDefault("Content-Type", "").startsWith("application/json");
+            return new ForwardedResponse(
+                    response.statusCode(), headers, json ? rewriteLinks(response.body(), localClient, call) : response.body());
+        } catch (IOException e) {
+            throw new IllegalStateException("this node's own endpoint did not respond", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    /** Rewrites links from this node's internal URL to the URL that the caller used. */
+    private static byte[] rewriteLinks(byte[] json, LocalConsoleClient localClient, ForwardedRequest call) {
+        String link = "\"href\":\"";
+        return new String(json, StandardCharsets.UTF_8)
+                .replace(link + localClient.resolve("/"), link + call.site() + "/")
+                .getBytes(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,29 @@
+package org.chancery;
+
+import java.time.Clock;
+import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Engine;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Beans for displaying the legal clock. */
+@Configuration(proxyBeanMethods = false)
+class SlaConfiguration {
+
+    @Bean
+    SlaPanelFactory clockPanels(
+            Engine engine,
+            MessageBundles texts,
+            ModelTextCache models,
+            DateTimeFormats time,
+            ErrorMessages refusals,
+            UiChangeBroadcaster live,
+            Clock clock) {
+        return new SlaPanelFactory(engine.backOffice().sla(), texts, models, time, refusals, live, clock);
+    }
+}

@@ -1,2 +1,0 @@
-/** Authentication, user accounts and login throttling. Accounts are not stored in the engine. */
-package org.chancery.console.access;

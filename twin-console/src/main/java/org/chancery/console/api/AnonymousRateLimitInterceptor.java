@@ -1,0 +1,67 @@
+package org.chancery.console.api;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import org.chancery.console.security.CurrentUser;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/**
+ * Applies {@link AnonymousRateLimiter} to anonymous requests for receipts, models and statements. These are expensive:
+ * a receipt needs a proof, finding a later one reads the case's records, finding a model reads the deployments, and
+ * lists of findings can be long. The log's own files ({@code /checkpoint}, {@code /tile/**}) are not limited, so that
+ * mirrors and witnesses can follow the log.
+ */
+@Component
+class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigurer {
+
+    private final AnonymousRateLimiter limiter;
+
+    AnonymousRateLimitInterceptor(AnonymousRateLimiter limiter) {
+        this.limiter = limiter;
+    }
+
+    /** Thrown if the limit is exceeded; nothing was read. */
+    static final class TooManyRequestsException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private final transient Duration retryAfter;
+
+        private TooManyRequestsException(Duration retryAfter) {
+            super("too many requests from one address");
+            this.retryAfter = retryAfter;
+        }
+
+        /** Returns the whole seconds, at least one, until the next request is allowed. */
+        long retryAfterSeconds() {
+            return Math.max(1, retryAfter.plusSeconds(1).minusNanos(1).toSeconds());
+        }
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(this)
+                .addPathPatterns(
+                        "/api/receipts/**",
+                        "/api/services/*/in-force",
+                        "/models/*",
+                        "/ledgers/*/models/*",
+                        "/lawfulness/*",
+                        "/api/ledger/lawfulness",
+                        "/ledgers/*/receipts/*");
+    }
+
+    /** @throws TooManyRequestsException if an anonymous client exceeds the rate limit */
+    @Override
+    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
+        if (CurrentUser.find().isEmpty()) {
+            limiter.tryAcquire(request.getRemoteAddr()).ifPresent(retryAfter -> {
+                throw new TooManyRequestsException(retryAfter);
+            });
+        }
+        return true;
+    }
+}

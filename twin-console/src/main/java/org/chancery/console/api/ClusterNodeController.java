@@ -1,0 +1,62 @@
+package org.chancery.console.api;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ClusterNodeService;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Serves cluster membership as JSON, for {@code ./chancery nodes}. Each call sends the caller's password to this node,
+ * which then attests their identity.
+ */
+@RestController
+@RequestMapping("/api/nodes")
+class ClusterNodeController {
+
+    private final Engine engine;
+
+    ClusterNodeController(Engine engine) {
+        this.engine = engine;
+    }
+
+    /** The lines of a membership change; see {@link org.chancery.ledger.MembershipChange}. */
+    record Changes(List<String> changes) {
+        Changes {
+            changes = changes == null ? List.of() : List.copyOf(changes);
+        }
+    }
+
+    @Operation(summary = "Lists the nodes and membership changes")
+    @GetMapping
+    ClusterNodeService.Overview overview() {
+        return engine.nodes().overview(CurrentUser.actor());
+    }
+
+    @Operation(summary = "Proposes a membership change")
+    @PostMapping("/orders")
+    Map<String, String> propose(@RequestBody Changes order) {
+        return Map.of("number", engine.nodes().propose(CurrentUser.actor(), order.changes()));
+    }
+
+    @Operation(summary = "Confirms a membership change as the second administrator")
+    @PostMapping("/orders/{number}/confirm")
+    Map<String, String> confirm(@PathVariable String number, @RequestBody Changes read) {
+        engine.nodes().confirm(CurrentUser.actor(), number, read.changes());
+        return Map.of("number", number);
+    }
+
+    @Operation(summary = "Declines a membership change")
+    @PostMapping("/orders/{number}/decline")
+    Map<String, String> decline(@PathVariable String number) {
+        engine.nodes().decline(CurrentUser.actor(), number);
+        return Map.of("number", number);
+    }
+}

@@ -1,0 +1,95 @@
+package org.chancery.console.api;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.chancery.engine.Engine;
+import org.chancery.ledger.CaseProofPage;
+import org.chancery.ledger.WitnessStatus;
+import org.springframework.http.CacheControl;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves the browser verifier, the keys it may trust, and the templates of case proof pages. */
+@RestController
+class VerifierResourceController {
+
+    private static final MediaType SCRIPT = new MediaType("text", "javascript", StandardCharsets.UTF_8);
+    private static final MediaType TEXT = new MediaType("text", "plain", StandardCharsets.UTF_8);
+
+    private final Engine engine;
+    private final Path keyFile;
+
+    VerifierResourceController(Engine engine, LogKeyFile keyFile) {
+        this.engine = engine;
+        this.keyFile = keyFile.path();
+    }
+
+    /**
+     * Returns the keys of the log and of this node's witnesses as a C2SP tlog-policy that requires no witness. Users
+     * who trust a witness write their own policy.
+     */
+    @GetMapping("/log.policy")
+    ResponseEntity<byte[]> policy() throws IOException {
+        StringBuilder policy = new StringBuilder();
+        Files.readAllLines(keyFile).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .forEach(key -> policy.append("log ").append(key).append('\n'));
+        for (WitnessStatus witness : engine.ledger().witnesses().status()) {
+            if (!witness.verifierKey().isEmpty()) {
+                policy.append("witness ").append(witness.name()).append(' ');
+                policy.append(witness.verifierKey()).append('\n');
+            }
+        }
+        return toResponse(policy.append("quorum none\n").toString(), TEXT);
+    }
+
+    /**
+     * Returns the keys with which the listed witnesses sign conformance statements, one per line. Users decide which to
+     * trust; each witness also publishes its own key.
+     */
+    @GetMapping("/judges.vkey")
+    ResponseEntity<byte[]> judges() {
+        StringBuilder keys = new StringBuilder();
+        engine.ledger()
+                .witnesses()
+                .conformanceStatements()
+                .forEach(said -> keys.append(said.verifierKey()).append('\n'));
+        return toResponse(keys.toString(), TEXT);
+    }
+
+    /** Returns the policy on which and how many certificates certify a case, without the operator's comments. */
+    @GetMapping("/sealing.policy")
+    ResponseEntity<byte[]> sealing() throws IOException {
+        Path file = keyFile.resolveSibling("sealing.policy");
+        if (!Files.exists(file)) {
+            return ResponseEntity.notFound().build();
+        }
+        StringBuilder policy = new StringBuilder();
+        Files.readAllLines(file).stream()
+                .filter(line -> !line.isBlank() && !line.strip().startsWith("#"))
+                .forEach(line -> policy.append(line).append('\n'));
+        return toResponse(policy.toString(), TEXT);
+    }
+
+    @GetMapping("/console/verify.js")
+    ResponseEntity<byte[]> script() {
+        return toResponse(CaseProofPage.script(), SCRIPT);
+    }
+
+    @GetMapping("/console/verify-pages.txt")
+    ResponseEntity<byte[]> pages() {
+        return toResponse(CaseProofPage.templateHashes(), TEXT);
+    }
+
+    private static ResponseEntity<byte[]> toResponse(String text, MediaType type) {
+        return ResponseEntity.ok()
+                .contentType(type)
+                .cacheControl(CacheControl.maxAge(Duration.ofMinutes(5)))
+                .body(text.getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,45 @@
+package org.chancery.console.apply;
+
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.router.Route;
+import com.vaadin.flow.router.RouterLink;
+import jakarta.annotation.security.RolesAllowed;
+import java.util.List;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelService;
+
+/** Lists the services that an applicant can apply for. */
+@Route("apply")
+@RolesAllowed("APPLICANT")
+public class ServiceCatalogueView extends AbstractConsoleView {
+
+    private static final long serialVersionUID = 1;
+
+    public ServiceCatalogueView(Engine engine) {
+        super("services.title");
+        Paragraph lead = new Paragraph(t("services.lead"));
+        lead.addClassName("lead");
+        add(new H1(t("services.title")), lead);
+        List<ModelService.Service> services = engine.models().services();
+        if (services.isEmpty()) {
+            add(new Paragraph(t("services.none")));
+            return;
+        }
+        UnorderedList list = new UnorderedList();
+        list.addClassName("services");
+        services.forEach(service -> list.add(item(service)));
+        add(list);
+    }
+
+    private ListItem item(ModelService.Service service) {
+        RouterLink link =
+                new RouterLink(ModelTextCache.localize(service.titles(), getLocale()), ApplicationFormView.class, service.key());
+        return new ListItem(new H2(link), new Paragraph(ModelTextCache.localize(service.summaries(), getLocale())));
+    }
+}

@@ -1,0 +1,87 @@
+package org.chancery.console.batches;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeDetails;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Pre;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.router.QueryParameters;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ProcessAdminService.BatchAction;
+import org.chancery.engine.ProcessAdminService.DryRun;
+import org.chancery.engine.ProcessAdminService.Reason;
+import org.chancery.engine.ProcessAdminService.Request;
+
+/** Shows the dry run of a batch request, with a form that starts a batch for exactly those items. */
+public record BatchLauncher(ProcessAdminContext context, Div container) {
+
+    /** @param definitionId the definition used to resolve element names in errors */
+    public void open(Request request, String service, String definitionId) {
+        open(request, service, definitionId, Optional.empty());
+    }
+
+    /** @param reason a fixed reason, or empty to let the user choose */
+    void open(Request request, String service, String definitionId, Optional<Reason> reason) {
+        Locale locale = UI.getCurrent().getLocale();
+        container.removeAll();
+        try {
+            DryRun dryRun = context.adminService().dryRun(CurrentUser.actor(), request);
+            if (dryRun.items().isEmpty()) {
+                container.add(new MessageBanner(MessageBanner.Kind.NOTE, t("dry-run.nothing"), t("dry-run.nothing.text")));
+            } else {
+                AdminActionForm form = form(dryRun, service, locale).forDefinition(definitionId);
+                reason.ifPresent(form::withReason);
+                form.openIn(container);
+            }
+        } catch (EngineException error) {
+            container.add(
+                    error.details().get("element") instanceof String element
+                            ? new MessageBanner(
+                                    MessageBanner.Kind.PROBLEM,
+                                    t("act.not-done"),
+                                    context.errorMessage(error.code(), definitionId, element, locale))
+                            : context.errors().banner(error, locale));
+        }
+    }
+
+    private AdminActionForm form(DryRun dryRun, String service, Locale locale) {
+        BatchAction action = dryRun.request().act();
+        KeyValueList details = new BatchRequestDetails(context, dryRun.request(), service, locale)
+                .addItem(
+                        t("dry-run.count"),
+                        ProcessAdminContext.styled(new Span(t("batch.number", dryRun.items().size())), "dry-count"));
+        if (dryRun.remaining() > 0) {
+            details.addItem(t("dry-run.left"), t("batch.number", dryRun.remaining()));
+        }
+        String numbers = dryRun.items().stream()
+                .map(item -> item.caseNumber().isEmpty() ? item.id() : item.caseNumber())
+                .collect(Collectors.joining("\n"));
+        Pre list = ProcessAdminContext.styled(new Pre(numbers), "long-list");
+        list.getElement().setAttribute("tabindex", "0");
+        // one id per form, so that submitting twice creates one batch
+        String id = UUID.randomUUID().toString();
+        AdminActionForm form = new AdminActionForm(
+                context,
+                t("batch.order." + action, dryRun.items().size()),
+                reason -> {
+                    context.adminService().submitBatch(CurrentUser.actor(), id, dryRun, reason);
+                    UI.getCurrent().navigate(BatchesView.class, QueryParameters.of("id", id));
+                },
+                new Paragraph(t("dry-run.lead") + " " + t("batch.effect." + action)),
+                details,
+                new NativeDetails(t("dry-run.which"), list));
+        return action == BatchAction.MIGRATE ? form.withConfirmation(t("migration.word")) : form;
+    }
+
+    private String t(String key, Object... parameters) {
+        return container.getTranslation(key, parameters);
+    }
+}

@@ -1,0 +1,61 @@
+package org.chancery.console.cases;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import java.util.List;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.engine.CaseService;
+
+/** Shows the data entered and decided in a case, as far as the user may see it. */
+class CaseFieldsPanel extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient ModelTextCache texts;
+
+    CaseFieldsPanel(ModelTextCache texts) {
+        this.texts = texts;
+    }
+
+    void show(CaseService.View view) {
+        List<CaseService.Field> fields = view.fields();
+        removeAll();
+        add(new H2(getTranslation("case.facts")));
+        if (fields.isEmpty()) {
+            add(new Paragraph(getTranslation("case.facts.none")));
+            return;
+        }
+        add(fieldList(view.definitionId(), fields));
+    }
+
+    KeyValueList fieldList(String definitionId, List<CaseService.Field> fields) {
+        FieldValueFormatter values = new FieldValueFormatter(texts.get(definitionId, getLocale()), this::getTranslation);
+        KeyValueList list = new KeyValueList();
+        for (CaseService.Field field : fields) {
+            String label = ModelTextCache.localize(field.labels(), getLocale());
+            list.addItem(label.isEmpty() ? field.name() : label, value(field, values));
+        }
+        return list;
+    }
+
+    private Component value(CaseService.Field field, FieldValueFormatter values) {
+        return switch (field.state()) {
+            case SHOWN ->
+                field.value()
+                        .<Component>map(value -> values.render(field.name(), value))
+                        .orElseGet(() -> new Span("–"));
+            case HIDDEN -> muted("field.hidden");
+            case ERASED -> muted("field.erased");
+        };
+    }
+
+    private Span muted(String key) {
+        Span span = new Span(getTranslation(key));
+        span.addClassName("muted");
+        return span;
+    }
+}

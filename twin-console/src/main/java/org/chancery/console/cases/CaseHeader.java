@@ -1,0 +1,48 @@
+package org.chancery.console.cases;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.Paragraph;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ShardUrls;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.ShardRegistry;
+
+/** Shows a case's title, public status and dates. */
+class CaseHeader extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient ShardRegistry shards;
+    private final transient DateTimeFormats time;
+
+    CaseHeader(ShardRegistry shards, DateTimeFormats time) {
+        this.shards = shards;
+        this.time = time;
+        addClassName("case-head");
+    }
+
+    void show(CaseService.Summary summary) {
+        removeAll();
+        Paragraph caption = new Paragraph(summary.number());
+        caption.addClassNames("caption", "case-number");
+        H1 title = new H1(summary.title().isEmpty() ? summary.number() : summary.title());
+        KeyValueList dates = new KeyValueList().addItem(getTranslation("case.status"), new CaseStatusTag(summary));
+        dates.addClassName("across");
+        dates.addItem(getTranslation("case.started"), time.dateTime(summary.started(), getLocale()));
+        summary.ended()
+                .ifPresentOrElse(
+                        ended -> dates.addItem(getTranslation("case.ended"), time.dateTime(ended, getLocale())),
+                        () -> summary.promised()
+                                .ifPresent(
+                                        by -> dates.addItem(getTranslation("case.promised"), time.longDate(by, getLocale()))));
+        summary.statutory().ifPresent(by -> dates.addItem(getTranslation("case.statutory"), time.longDate(by, getLocale())));
+        if (shards.all().size() > 1) {
+            ShardUrls address = new ShardUrls(shards.shardOf(summary.number()));
+            dates.addItem(getTranslation("shard.title"), new Anchor(address.url("ledger"), address.shard()));
+        }
+        add(caption, title, dates);
+    }
+}

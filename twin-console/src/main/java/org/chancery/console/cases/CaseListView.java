@@ -1,0 +1,142 @@
+package org.chancery.console.cases;
+
+import com.vaadin.flow.component.Key;
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.textfield.TextField;
+import com.vaadin.flow.router.BeforeEnterEvent;
+import com.vaadin.flow.router.BeforeEnterObserver;
+import com.vaadin.flow.router.QueryParameters;
+import com.vaadin.flow.router.Route;
+import com.vaadin.flow.router.RouterLink;
+import jakarta.annotation.security.PermitAll;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.engine.Actor.Role;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ShardRegistry;
+
+/** Lists the cases that the user may see, newest first. The search text and page are in the URL. */
+@Route("cases")
+@PermitAll
+public class CaseListView extends AbstractConsoleView implements BeforeEnterObserver {
+
+    private static final long serialVersionUID = 1;
+    private static final int PAGE_SIZE = 25;
+
+    private final transient Engine engine;
+    private final transient DateTimeFormats time;
+    private final TextField search = new TextField();
+    private final Div list = new Div();
+    private final boolean applicant = CurrentUser.actor().hasRole(Role.APPLICANT);
+    private String query = "";
+    private int page;
+
+    public CaseListView(Engine engine, ShardRegistry shards, DateTimeFormats time, UiChangeBroadcaster live) {
+        super(CurrentUser.actor().hasRole(Role.APPLICANT) ? "cases.mine" : "cases.title");
+        this.engine = engine;
+        this.time = time;
+        addClassName("wide");
+        search.setLabel(t("cases.search"));
+        search.setClearButtonVisible(true);
+        search.addKeyPressListener(Key.ENTER, pressed -> navigate(search.getValue(), 0));
+        NativeButton go = new NativeButton(t("cases.search.go"), click -> navigate(search.getValue(), 0));
+        go.addClassName("action");
+        Div bar = new Div(search, go);
+        bar.addClassName("search-bar");
+        bar.getElement().setAttribute("data-key", "search");
+        bar.getElement().setAttribute("role", "search");
+        add(new H1(t(applicant ? "cases.mine" : "cases.title")), bar, new UnavailableShardsBanner(shards, live), list);
+        live.subscribe(this, this::refresh);
+    }
+
+    @Override
+    public void beforeEnter(BeforeEnterEvent event) {
+        QueryParameters parameters = event.getLocation().getQueryParameters();
+        query = parameters.getSingleParameter("q").orElse("");
+        page = parameters.getSingleParameter("page").map(CaseListView::parsePage).orElse(0);
+        search.setValue(query);
+        refresh();
+    }
+
+    private static int parsePage(String text) {
+        return text.matches("\\d{1,6}") ? Integer.parseInt(text) : 0;
+    }
+
+    private void navigate(String searchText, int targetPage) {
+        UI.getCurrent().navigate(CaseListView.class, queryParameters(searchText, targetPage));
+    }
+
+    private static QueryParameters queryParameters(String searchText, int targetPage) {
+        return QueryParameters.simple(
+                targetPage == 0
+                        ? (searchText.isBlank() ? Map.of() : Map.of("q", searchText.strip()))
+                        : Map.of("q", searchText.strip(), "page", String.valueOf(targetPage)));
+    }
+
+    private void refresh() {
+        list.removeAll();
+        // fetch one extra row to detect a next page
+        List<CaseService.Summary> found = engine.cases().list(CurrentUser.actor(), query, page * PAGE_SIZE, PAGE_SIZE + 1);
+        if (found.isEmpty()) {
+            list.add(emptyState());
+            return;
+        }
+        DataTable rows = new DataTable(
+                t("cases.title"),
+                List.of(t("case.number"), t("case.subject"), t("case.status"), t("case.started"), t("case.promised")));
+        found.stream().limit(PAGE_SIZE).forEach(summary -> addRow(rows, summary));
+        list.add(rows, pager(found.size() > PAGE_SIZE));
+    }
+
+    private Div emptyState() {
+        Div empty = new Div(new Paragraph(t(query.isBlank() ? "cases.none" : "cases.notfound", query)));
+        if (query.isBlank() && applicant) {
+            Anchor apply = new Anchor("apply", t("cases.apply"));
+            apply.addClassNames("action", "primary");
+            empty.add(apply);
+        }
+        empty.addClassName("empty");
+        return empty;
+    }
+
+    private void addRow(DataTable rows, CaseService.Summary summary) {
+        RouterLink number = new RouterLink(summary.number(), CaseView.class, summary.number());
+        number.addClassName("case-number");
+        rows.addRow(
+                number,
+                text(summary.title().isEmpty() ? "–" : summary.title()),
+                new CaseStatusTag(summary),
+                text(time.dateTime(summary.started(), getLocale())),
+                text(summary.promised().map(by -> time.longDate(by, getLocale())).orElse("–")));
+    }
+
+    private Div pager(boolean more) {
+        Div pager = new Div();
+        pager.addClassName("pager");
+        if (page > 0) {
+            pager.add(link("pager.previous", page - 1));
+        }
+        if (more) {
+            pager.add(link("pager.next", page + 1));
+        }
+        return pager;
+    }
+
+    private RouterLink link(String key, int targetPage) {
+        RouterLink link = new RouterLink(t(key), CaseListView.class);
+        link.setQueryParameters(queryParameters(query, targetPage));
+        return link;
+    }
+}

@@ -1,0 +1,86 @@
+package org.chancery.console.cases;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+
+/** Shows the model, current position and history of a task's case next to the task. Refreshes automatically. */
+public class CaseProgressPanel extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Engine engine;
+    private final transient ModelTextCache texts;
+    private final transient DateTimeFormats time;
+    private final transient DisplayNameResolver people;
+    private final String number;
+    private final CaseDiagram diagram;
+    private final Paragraph model = new Paragraph();
+    private final Div steps = new Div();
+    private final Section history = new Section();
+    private transient Optional<List<CaseService.Step>> shown = Optional.empty();
+
+    public CaseProgressPanel(
+            Engine engine, ModelTextCache texts, DateTimeFormats time, DisplayNameResolver people, UiChangeBroadcaster live, String number) {
+        this.engine = engine;
+        this.texts = texts;
+        this.time = time;
+        this.people = people;
+        this.number = number;
+        diagram = new CaseDiagram(engine, texts);
+        model.addClassNames("hint", "task-model");
+        add(new H3(getTranslation("case.where")), diagram, model);
+        steps.addClassName("task-trail");
+        history.add(new H3(getTranslation("trail.title")), steps);
+        refresh();
+        live.subscribe(this, this::refresh);
+    }
+
+    /** Returns the history section, to be placed separately from the diagram. */
+    public Component history() {
+        return history;
+    }
+
+    private void refresh() {
+        try {
+            List<CaseService.Step> latestSteps = engine.cases().auditTrail(CurrentUser.actor(), number);
+            if (!shown.equals(Optional.of(latestSteps))) {
+                render(engine.cases().view(CurrentUser.actor(), number), latestSteps);
+                shown = Optional.of(latestSteps);
+            }
+        } catch (EngineException error) { // the task form next to it must remain usable
+            shown = Optional.empty();
+            model.setText(getTranslation("papers.course.unread"));
+        }
+    }
+
+    private void render(CaseService.View view, List<CaseService.Step> latestSteps) {
+        String definition = view.definitionId();
+        BpmnElementClassifier elements = BpmnElementClassifier.parse(engine.models().diagram(definition));
+        diagram.show(view);
+        String current = view.tokens().stream()
+                .filter(token -> !elements.isPassive(token))
+                .map(token -> texts.elementName(definition, token, "", getLocale()))
+                .collect(Collectors.joining(", "));
+        model.setText(engine.models().versions().stream()
+                .filter(version -> version.definitionId().equals(definition))
+                .findFirst()
+                .map(version -> getTranslation("papers.model", current, version.key(), version.version()))
+                .orElse(current));
+        steps.removeAll();
+        steps.add(new CaseHistoryList(number, CaseView.NOW, definition, elements, latestSteps, texts, time, people, engine));
+    }
+}

@@ -1,2 +1,0 @@
-/** Components that show a case's deadline status and waiting reason in the case and task views. */
-package org.chancery.console.clock;

@@ -1,0 +1,107 @@
+package org.chancery.console.documents;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.AnchorTarget;
+import com.vaadin.flow.component.html.Code;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeDetails;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.engine.DocumentService.Document;
+import org.chancery.engine.DocumentService.Party;
+import org.chancery.engine.DocumentService.State;
+
+/** Lists a case's documents as links, with an upload field. */
+class CaseDocumentList extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient DocumentPanelFactory context;
+    private final String number;
+    private final transient Runnable onChange;
+    private final Div list = new Div();
+    private final ActionFeedback feedback;
+    private final DataSubjectSelector subjects =
+            new DataSubjectSelector(getTranslation("papers.about.document"), getTranslation("papers.about.document.hint"));
+    private final DocumentUploadField upload;
+    private transient Optional<ViewState> shown = Optional.empty();
+
+    private record ViewState(List<Document> documents, boolean editable, List<Party> parties) {}
+
+    CaseDocumentList(DocumentPanelFactory context, String number, Runnable onChange) {
+        this.context = context;
+        this.number = number;
+        this.onChange = onChange;
+        addClassName("documents");
+        feedback = new ActionFeedback(context.errors);
+        upload = new DocumentUploadField(context.documentService(), number, subjects, error -> {
+            if (feedback.showResult(error, getTranslation("papers.attached"))) {
+                subjects.clear();
+            }
+            onChange.run();
+        });
+        add(list, feedback, upload);
+    }
+
+    /** @param editable whether the user may add and withdraw documents */
+    void show(List<Document> documents, boolean editable, List<Party> parties) {
+        Optional<ViewState> now = Optional.of(new ViewState(documents, editable, parties));
+        if (now.equals(shown)) {
+            return;
+        }
+        shown = now;
+        subjects.setParties(parties);
+        upload.setVisible(editable);
+        UnorderedList items = new UnorderedList();
+        items.addClassName("papers");
+        documents.forEach(document -> items.add(item(document, editable)));
+        list.removeAll();
+        list.add(documents.isEmpty() ? new Paragraph(getTranslation("papers.documents.none")) : items);
+    }
+
+    private ListItem item(Document document, boolean editable) {
+        Span byline = context.byline(document.by(), document.organisation(), document.at(), getLocale());
+        if (document.state() != State.SHOWN) {
+            Span placeholder = new Span(getTranslation("papers.document." + document.state()));
+            placeholder.addClassName("muted");
+            return new ListItem(placeholder, byline);
+        }
+        Anchor link = new Anchor(DocumentDownloadController.url(number, document.id()), document.name(), AnchorTarget.BLANK);
+        link.setRouterIgnore(true);
+        link.getElement().setAttribute("data-icon", "clip");
+        Span about = new Span(getTranslation(
+                document.scanned() ? "papers.document.scanned" : "papers.document.unscanned",
+                document.type().name(),
+                Math.ceilDiv(document.size(), 1024)));
+        about.addClassName("byline");
+        Span erasedWith = new Span(subjects.describe(document.about()));
+        erasedWith.addClassName("byline");
+        Div actions = new Div(proof(document));
+        actions.addClassName("paper-acts");
+        if (editable && document.by().equals(CurrentUser.actor().personId())) {
+            actions.add(new WithdrawalConfirmation(document.name(), () -> withdraw(document)));
+        }
+        return new ListItem(link, about, byline, erasedWith, actions);
+    }
+
+    private NativeDetails proof(Document document) {
+        KeyValueList details = new KeyValueList()
+                .addItem(getTranslation("papers.proof.commitment"), new Code(document.commitment()))
+                .addItem(getTranslation("papers.proof.salt"), new Code(document.salt()));
+        return new NativeDetails(
+                getTranslation("papers.proof"), new Div(new Paragraph(getTranslation("papers.proof.text")), details));
+    }
+
+    private void withdraw(Document document) {
+        feedback.runAndFocus(
+                () -> context.documentService().withdrawDocument(CurrentUser.actor(), number, document.id()),
+                getTranslation("papers.withdrawn"));
+        onChange.run();
+    }
+}

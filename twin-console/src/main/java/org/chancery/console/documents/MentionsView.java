@@ -1,0 +1,79 @@
+package org.chancery.console.documents;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.router.Route;
+import com.vaadin.flow.router.RouterLink;
+import jakarta.annotation.security.RolesAllowed;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.cases.CaseView;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.console.shell.UnavailableShardsBanner;
+import org.chancery.engine.DocumentService;
+import org.chancery.engine.DocumentService.Mention;
+import org.chancery.engine.ShardRegistry;
+
+/** Lists the comments that mention the user, unread ones first. */
+@Route("mentions")
+@RolesAllowed("CLERK")
+public class MentionsView extends AbstractConsoleView {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient DocumentPanelFactory context;
+    private final ActionFeedback feedback;
+    private final Div list = new Div();
+    private transient Optional<List<Mention>> shown = Optional.empty();
+
+    public MentionsView(DocumentPanelFactory context, ShardRegistry shards) {
+        super("nav.mentions");
+        this.context = context;
+        feedback = new ActionFeedback(context.errors);
+        add(new H1(t("nav.mentions")), new UnavailableShardsBanner(shards, context.live), feedback, list);
+        refresh();
+        context.live.subscribe(this, this::refresh);
+    }
+
+    private void refresh() {
+        List<Mention> mentions = context.documentService().mentions(CurrentUser.actor());
+        if (shown.equals(Optional.of(mentions))) {
+            return;
+        }
+        shown = Optional.of(mentions);
+        list.removeAll();
+        if (mentions.isEmpty()) {
+            Div empty = new Div(new Paragraph(t("papers.mentions.none")));
+            empty.addClassName("empty");
+            list.add(empty);
+            return;
+        }
+        UnorderedList items = new UnorderedList();
+        items.addClassNames("papers", "mentions");
+        mentions.forEach(mention -> items.add(item(mention)));
+        list.add(items);
+        if (mentions.size() == DocumentService.MAX_MENTIONS) {
+            list.add(new Paragraph(t("papers.mentions.more", DocumentService.MAX_MENTIONS)));
+        }
+    }
+
+    private ListItem item(Mention mention) {
+        String number = mention.caseNumber();
+        ListItem item = new CaseCommentItem(context, mention.comment());
+        item.addComponentAsFirst(new RouterLink((mention.title() + " " + number).strip(), CaseView.class, number));
+        if (!mention.isRead()) {
+            NativeButton read = new NativeButton(t("papers.mention.read"), click -> {
+                feedback.runAndFocus(() -> context.documentService().markMentionsRead(CurrentUser.actor(), number), t("papers.mention.done"));
+                refresh();
+            });
+            read.addClassName("link");
+            item.add(read);
+        }
+        return item;
+    }
+}

@@ -1,0 +1,32 @@
+package org.chancery.console.documents;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeLabel;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.chancery.console.shell.HtmlSelect;
+
+/** A select with a separate button, so that browsing the options with the arrow keys triggers nothing. */
+class SelectWithButton extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final HtmlSelect select;
+
+    /** @param options labels by value, in display order */
+    SelectWithButton(String id, String label, Map<String, String> options, String button, Consumer<String> action) {
+        addClassNames("ground-field", "selection");
+        NativeLabel name = new NativeLabel(label);
+        name.setFor(id);
+        select = new HtmlSelect(options);
+        select.setId(id);
+        NativeButton submit = new NativeButton(button, click -> action.accept(select.value()));
+        submit.addClassName("action");
+        add(name, select, submit);
+    }
+
+    void setValue(String value) {
+        select.setValue(value);
+    }
+}

@@ -1,2 +1,0 @@
-/** Views for the organisation, substitutions and task handover. */
-package org.chancery.console.duties;

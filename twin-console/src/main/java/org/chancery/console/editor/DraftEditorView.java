@@ -1,0 +1,216 @@
+package org.chancery.console.editor;
+
+import com.vaadin.flow.component.AttachEvent;
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.router.BeforeLeaveEvent;
+import com.vaadin.flow.router.BeforeLeaveEvent.ContinueNavigationAction;
+import com.vaadin.flow.router.BeforeLeaveObserver;
+import com.vaadin.flow.router.Route;
+import jakarta.annotation.security.RolesAllowed;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.chancery.console.shell.ConsoleNavigator;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.workbench.AbstractDraftView;
+import org.chancery.console.workbench.DraftSession;
+import org.chancery.console.workbench.DraftTab;
+import org.chancery.engine.ModelFiles;
+
+/** Edits a draft's files, one at a time. The URL may select a {@code file} and an {@code element} in it. */
+@Route("workbench/edit")
+@RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
+public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObserver {
+
+    private static final long serialVersionUID = 1;
+
+    private final Div workspace = new Div();
+    private final EditorToolbar bar;
+    private final Div frame = new Div();
+    private final AutosavePanel autosave;
+    private final EditorFindingList findings;
+    private final DraftCommentList comments;
+
+    private transient DraftSession currentDraft;
+    private transient EditorState state;
+    private DraftFileEditor editor;
+    private boolean flushed;
+
+    /** @param element the element in the URL, not any later selection */
+    private record EditorState(String draft, String selectedFile, String element, boolean editable) {}
+
+    public DraftEditorView(WorkbenchContext context) {
+        super(DraftTab.EDIT, context);
+        autosave = new AutosavePanel(context, this::onSaved, this::reopen);
+        findings = new EditorFindingList(context, this::select, this::updateMarkers);
+        comments = new DraftCommentList(context, this::tryExecute, this::select, this::updateMarkers);
+        bar = new EditorToolbar(file -> afterFlush(() -> navigateToFile(file)), this::addFile, this::removeFile, autosave.statusIndicator());
+        frame.addClassName("edit-frame");
+        Div annotations = new Div(findings, comments);
+        annotations.addClassName("edit-remarks");
+        workspace.addClassName("edit-desk");
+        workspace.add(bar, autosave, frame, annotations);
+    }
+
+    @Override
+    protected void onAttach(AttachEvent attached) {
+        attached.getUI().getPage().addJavaScript("context://console/edit.js");
+    }
+
+    @Override
+    protected Component createContent(DraftSession draft) {
+        EditorState before = state;
+        EditorState requested = new EditorState(draft.id(), selectedFile(draft), parameter("element").orElse(""), draft.canEdit());
+        currentDraft = draft;
+        state = requested;
+        boolean stale = autosave.updateDraft(draft);
+        if (before == null
+                || !before.draft().equals(requested.draft())
+                || !before.selectedFile().equals(requested.selectedFile())) {
+            createEditor();
+        } else if ((stale || before.editable() != requested.editable()) && editor != null) {
+            editor.flush(this::reopen); // retain the latest input, even if saving it is rejected
+        }
+        if (!requested.element().isEmpty() && (before == null || !before.element().equals(requested.element()))) {
+            select(requested.element());
+        }
+        bar.show(editableFiles(draft.files()), requested.selectedFile(), requested.editable(), main(draft));
+        return workspace;
+    }
+
+    /** Blocks navigation until unsaved changes are saved or explicitly discarded. */
+    @Override
+    public void beforeLeave(BeforeLeaveEvent event) {
+        if (editor == null || flushed) {
+            return;
+        }
+        boolean stays = event.getNavigationTarget() == DraftEditorView.class
+                && event.getLocation()
+                        .getQueryParameters()
+                        .getSingleParameter("draft")
+                        .equals(parameter("draft"));
+        ContinueNavigationAction navigation = event.postpone();
+        editor.flush(() -> {
+            if (stays || autosave.checkCanLeave()) {
+                navigation.proceed();
+            } else {
+                navigation.cancel();
+            }
+        });
+    }
+
+    private void createEditor() {
+        frame.removeAll();
+        editor = FileEditorFactory.create(state.selectedFile(), context.people()).orElse(null);
+        if (editor == null) {
+            Paragraph none = new Paragraph(t("edit.no-editor"));
+            none.addClassName("empty");
+            frame.add(none);
+        } else {
+            editor.addClassName("file-editor");
+            frame.add(editor);
+        }
+        reopen();
+    }
+
+    private void reopen() {
+        ModelFiles files = autosave.filesForEditor();
+        if (editor != null) {
+            editor.open(files, state.selectedFile(), state.editable(), new DraftFileEditor.Listener() {
+                @Override
+                public void onChange(Map<String, String> written) {
+                    autosave.save(written);
+                }
+
+                @Override
+                public void onSelect(String element) {
+                    comments.setTarget(element);
+                }
+            });
+        }
+        findings.check(currentDraft, state.selectedFile());
+        comments.show(currentDraft, state.selectedFile());
+    }
+
+    private void onSaved() {
+        refreshHeader();
+        comments.refreshTargetName();
+        findings.check(currentDraft, state.selectedFile());
+    }
+
+    private void select(String element) {
+        if (editor != null) {
+            editor.select(element);
+        }
+        comments.setTarget(element);
+    }
+
+    private void updateMarkers() {
+        if (editor != null) {
+            editor.setMarkers(Stream.concat(findings.markers().stream(), comments.markers().stream())
+                    .filter(marker -> !marker.element().isEmpty())
+                    .toList());
+        }
+    }
+
+    /** Must be called only after the editor has been flushed. */
+    private void navigateToFile(String file) {
+        flushed = true;
+        try {
+            ConsoleNavigator.navigate(DraftTab.EDIT.url(currentDraft.id(), "file", file));
+        } finally {
+            flushed = false;
+        }
+    }
+
+    private void addFile(DraftFileTemplate kind, String name) {
+        afterFlush(() -> {
+            Map<String, String> files = kind.createFiles(name);
+            files.keySet().removeAll(currentDraft.files().texts().keySet());
+            if (tryExecute(() -> currentDraft.save(files, Set.of()))) {
+                navigateToFile(kind.fileName(name));
+            }
+        });
+    }
+
+    private void removeFile() {
+        afterFlush(() -> {
+            if (tryExecute(() -> currentDraft.save(Map.of(), Set.of(state.selectedFile())))) {
+                autosave.discard(state.selectedFile());
+                navigateToFile(main(currentDraft));
+            }
+        });
+    }
+
+    private void afterFlush(Runnable callback) {
+        if (editor == null) {
+            callback.run();
+        } else {
+            editor.flush(callback);
+        }
+    }
+
+    private String selectedFile(DraftSession draft) {
+        return parameter("file").filter(editableFiles(draft.files())::contains).orElseGet(() -> main(draft));
+    }
+
+    /** Returns the service's main process, or else the first process or file; empty if the draft has no files. */
+    private static String main(DraftSession draft) {
+        List<String> files = editableFiles(draft.files());
+        return Optional.of(draft.draft().service() + ".bpmn")
+                .filter(files::contains)
+                .or(() -> files.stream().filter(file -> file.endsWith(".bpmn")).findFirst())
+                .or(() -> files.stream().findFirst())
+                .orElse("");
+    }
+
+    private static List<String> editableFiles(ModelFiles files) {
+        return files.texts().keySet().stream()
+                .filter(file -> !file.endsWith(ModelFiles.SCENARIO))
+                .toList();
+    }
+}

@@ -1,0 +1,84 @@
+package org.chancery.console.editor;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** A type of file that can be added to a draft, with its initial content. The file's name is also its key. */
+enum DraftFileTemplate {
+    FORM(".form", """
+            {
+              "type": "default",
+              "id": "%1$s",
+              "schemaVersion": 19,
+              "components": []
+            }
+            """),
+    DECISION(".dmn", """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" \
+            xmlns:dmndi="https://www.omg.org/spec/DMN/20191111/DMNDI/" xmlns:dc="http://www.omg.org/spec/DMN/20180521/DC/" \
+            xmlns:camunda="http://camunda.org/schema/1.0/dmn" id="%1$s-definitions" name="%1$s" \
+            namespace="https://chancery.org/decisions/%1$s">
+              <decision id="%1$s" name="%1$s" camunda:historyTimeToLive="P3650D">
+                <decisionTable id="%1$s-table" hitPolicy="FIRST">
+                  <input id="%1$s-in">
+                    <inputExpression id="%1$s-expression" typeRef="string"><text>organisation</text></inputExpression>
+                  </input>
+                  <output id="%1$s-out" name="outcome" typeRef="string" />
+                </decisionTable>
+              </decision>
+              <dmndi:DMNDI>
+                <dmndi:DMNDiagram id="%1$s-diagram">
+                  <dmndi:DMNShape id="%1$s-shape" dmnElementRef="%1$s">
+                    <dc:Bounds x="160" y="100" width="180" height="80" />
+                  </dmndi:DMNShape>
+                </dmndi:DMNDiagram>
+              </dmndi:DMNDI>
+            </definitions>
+            """),
+    PROCESS(".bpmn", """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" \
+            xmlns:bpmndi="http://www.omg.org/spec/BPMN/20100524/DI" xmlns:dc="http://www.omg.org/spec/DD/20100524/DC" \
+            xmlns:camunda="http://camunda.org/schema/1.0/bpmn" id="%1$s-definitions" \
+            targetNamespace="https://chancery.org/processes/%1$s">
+              <bpmn:process id="%1$s" name="%1$s" isExecutable="true" camunda:historyTimeToLive="P3650D">
+                <bpmn:startEvent id="%1$s-begun" />
+              </bpmn:process>
+              <bpmndi:BPMNDiagram id="%1$s-diagram">
+                <bpmndi:BPMNPlane id="%1$s-plane" bpmnElement="%1$s">
+                  <bpmndi:BPMNShape id="%1$s-begun_di" bpmnElement="%1$s-begun">
+                    <dc:Bounds x="180" y="160" width="36" height="36" />
+                  </bpmndi:BPMNShape>
+                </bpmndi:BPMNPlane>
+              </bpmndi:BPMNDiagram>
+            </bpmn:definitions>
+            """);
+
+    private final String suffix;
+    private final String text;
+
+    DraftFileTemplate(String suffix, String text) {
+        this.suffix = suffix;
+        this.text = text;
+    }
+
+    /** Accepts only names that need no escaping in XML or JSON. */
+    static boolean isValidName(String name) {
+        return name.matches("[A-Za-z][A-Za-z0-9_-]{0,39}");
+    }
+
+    String fileName(String name) {
+        return name + suffix;
+    }
+
+    /** Returns the content by file name. A process includes its text files. */
+    Map<String, String> createFiles(String name) {
+        Map<String, String> files = new HashMap<>(Map.of(fileName(name), text.formatted(name)));
+        if (this == PROCESS) {
+            files.put(name + "_en.properties", "title=" + name + "\n");
+            files.put(name + "_zh_CN.properties", "title=" + name + "\n");
+        }
+        return files;
+    }
+}

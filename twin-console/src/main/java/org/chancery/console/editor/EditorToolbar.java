@@ -1,0 +1,122 @@
+package org.chancery.console.editor;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.NativeDetails;
+import com.vaadin.flow.component.html.NativeLabel;
+import com.vaadin.flow.component.html.Paragraph;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.LabelledField;
+
+/** The toolbar above the editor: selects, adds and removes files, and shows the save status. */
+class EditorToolbar extends Div {
+
+    private static final long serialVersionUID = 1;
+    private static final List<String> SUFFIXES = List.of(".bpmn", ".dmn", ".form", ".properties");
+
+    private final transient Consumer<String> onSelect;
+    private final transient BiConsumer<DraftFileTemplate, String> onAdd;
+    private final transient Runnable onRemove;
+    private final Div fileControls = new Div();
+    private transient List<Object> shown = List.of();
+
+    EditorToolbar(Consumer<String> onSelect, BiConsumer<DraftFileTemplate, String> onAdd, Runnable onRemove, Component state) {
+        this.onSelect = onSelect;
+        this.onAdd = onAdd;
+        this.onRemove = onRemove;
+        addClassName("edit-bar");
+        fileControls.addClassName("edit-files");
+        NativeButton wide = new NativeButton(getTranslation("edit.whole-window"));
+        wide.setId("whole-window"); // handled by edit.js
+        wide.addClassName("action");
+        wide.getElement().setAttribute("aria-pressed", "false");
+        add(fileControls, state, wide);
+    }
+
+    /** @param mainFile the file that cannot be removed */
+    void show(List<String> files, String file, boolean editable, String mainFile) {
+        if (shown.equals(List.of(files, file, editable))) {
+            return; // preserves the focus and any typed input
+        }
+        shown = List.of(files, file, editable);
+        fileControls.removeAll();
+        if (!files.isEmpty()) {
+            NativeLabel label = new NativeLabel(getTranslation("edit.file"));
+            label.setFor("edit-file");
+            fileControls.add(label, fileSelect(files, file));
+        }
+        if (editable) {
+            fileControls.add(addFileMenu(files));
+        }
+        if (editable && !file.equals(mainFile)) {
+            fileControls.add(menu(
+                    "edit.remove",
+                    new Paragraph(getTranslation("edit.remove.hint", file)),
+                    button("edit.remove.do", "remove-file", onRemove)));
+        }
+    }
+
+    private HtmlSelect fileSelect(List<String> files, String file) {
+        Map<String, String> options = new LinkedHashMap<>();
+        files.stream()
+                .sorted(Comparator.comparing(name -> SUFFIXES.indexOf(FileEditorFactory.extension(name))))
+                .forEach(name -> options.put(name, kindLabel(name) + " · " + name));
+        HtmlSelect choice = new HtmlSelect(options, file);
+        choice.setId("edit-file");
+        choice.getElement().addPropertyChangeListener("value", change -> onSelect.accept(choice.value()));
+        return choice;
+    }
+
+    private NativeDetails addFileMenu(List<String> files) {
+        Map<String, String> kinds = new LinkedHashMap<>();
+        for (DraftFileTemplate kind : DraftFileTemplate.values()) {
+            kinds.put(kind.name(), kindLabel(kind.fileName("")));
+        }
+        HtmlSelect kind = new HtmlSelect(kinds);
+        kind.setId("new-kind");
+        NativeLabel label = new NativeLabel(getTranslation("edit.add.kind"));
+        label.setFor("new-kind");
+        Div kindField = new Div(label, kind);
+        kindField.addClassName("ground-field");
+        LabelledField name = LabelledField.textInput("new-name", getTranslation("edit.add.name"), getTranslation("edit.add.name.hint"));
+        Paragraph problem = new Paragraph();
+        problem.addClassName("edit-problem");
+        problem.getElement().setAttribute("role", "alert");
+        return menu("edit.add", kindField, name, problem, button("edit.add.do", "add-file", () -> {
+            DraftFileTemplate template = DraftFileTemplate.valueOf(kind.value());
+            if (!DraftFileTemplate.isValidName(name.value())) {
+                problem.setText(getTranslation("edit.add.name.wrong"));
+            } else if (files.contains(template.fileName(name.value()))) {
+                problem.setText(getTranslation("edit.add.name.taken"));
+            } else {
+                onAdd.accept(template, name.value());
+            }
+        }));
+    }
+
+    private String kindLabel(String file) {
+        return getTranslation("edit.kind." + FileEditorFactory.extension(file).substring(1));
+    }
+
+    private NativeDetails menu(String key, Component... content) {
+        NativeDetails menu = new NativeDetails(getTranslation(key), new Div(content));
+        menu.addClassName("edit-menu");
+        menu.setId(key.replace('.', '-'));
+        menu.getElement().setAttribute("name", "edit-menu");
+        return menu;
+    }
+
+    private NativeButton button(String key, String id, Runnable action) {
+        NativeButton button = new NativeButton(getTranslation(key), click -> action.run());
+        button.setId(id);
+        button.addClassNames("action", "primary");
+        return button;
+    }
+}

@@ -1,0 +1,27 @@
+package org.chancery.console.editor;
+
+import java.util.Optional;
+import org.chancery.console.security.DisplayNameResolver;
+
+/** Selects the editor for a file type. */
+final class FileEditorFactory {
+
+    private FileEditorFactory() {}
+
+    /** Creates a new editor for the file. */
+    static Optional<DraftFileEditor> create(String file, DisplayNameResolver people) {
+        return Optional.ofNullable(
+                switch (extension(file)) {
+                    case ".bpmn" -> new ProcessEditor(people.departments());
+                    case ".dmn" -> new DecisionEditor();
+                    case ".form" -> new FormEditor();
+                    case ".properties" -> new TranslationEditor();
+                    default -> null;
+                });
+    }
+
+    /** Returns the file extension, including the dot. */
+    static String extension(String file) {
+        return file.substring(Math.max(0, file.lastIndexOf('.')));
+    }
+}

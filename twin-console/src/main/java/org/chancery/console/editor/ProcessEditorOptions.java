@@ -1,0 +1,79 @@
+package org.chancery.console.editor;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.ModelFiles;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Builds the BPMN modeller's options: messages, element templates, extension properties and selectable values. */
+final class ProcessEditorOptions {
+
+    private static final JsonNode TEMPLATES = loadJson("element-templates.json");
+    private static final JsonNode PROPERTIES = loadJson("extension-properties.json");
+    private static final Pattern CANDIDATE_GROUP = Pattern.compile(":candidateGroups=[\"']([\\w-]{1,40})[\"']");
+
+    private ProcessEditorOptions() {}
+
+    /** @param staffed the departments that have accounts */
+    static Map<String, Object> of(ModelFiles files, Set<String> staffed, Locale language) {
+        Map<String, String> messages = messagesWithPrefix("org.chancery.console.editor.process", "", language);
+        Map<String, String> statusTexts = messagesWithPrefix("org.chancery.console.messages", "status.", language);
+        Map<String, String> statuses = new LinkedHashMap<>();
+        for (CaseService.Status status : CaseService.Status.values()) {
+            statuses.put(status.name(), statusTexts.get(status.name()));
+        }
+        Map<String, Map<String, String>> choices = Map.of(
+                "forms", DraftDeclarations.findForms(files),
+                "decisions", DraftDeclarations.find(files.filterBySuffix(".dmn").values(), "decision"),
+                "processes", DraftDeclarations.find(files.filterBySuffix(".bpmn").values(), "process"),
+                "departments", departments(files, staffed, language),
+                "statuses", statuses,
+                "yesOrNo", new TreeMap<>(Map.of("true", messages.get("own.yes"), "false", messages.get("own.no"))));
+        return Map.of(
+                "language", language.getLanguage(),
+                "words", messages,
+                "templates", TEMPLATES,
+                "properties", PROPERTIES,
+                "offers", choices);
+    }
+
+    /** Returns the departments that have a display name, an account or a task in the draft. */
+    private static Map<String, String> departments(ModelFiles files, Set<String> staffed, Locale language) {
+        Map<String, String> departments = messagesWithPrefix("org.chancery.console.messages", "org.", language);
+        departments.remove("public");
+        Stream<String> referenced = files.filterBySuffix(".bpmn").values().stream()
+                .flatMap(process -> CANDIDATE_GROUP.matcher(process).results())
+                .map(found -> found.group(1));
+        Stream.concat(staffed.stream(), referenced).forEach(code -> departments.putIfAbsent(code, code));
+        return departments;
+    }
+
+    /** Returns a bundle's messages that have this key prefix, with the prefix removed. */
+    static Map<String, String> messagesWithPrefix(String name, String prefix, Locale language) {
+        ResourceBundle bundle = ResourceBundle.getBundle(name, language);
+        Map<String, String> texts = new TreeMap<>();
+        bundle.keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .forEach(key -> texts.put(key.substring(prefix.length()), bundle.getString(key)));
+        return texts;
+    }
+
+    private static JsonNode loadJson(String resource) {
+        try (InputStream in = ProcessEditorOptions.class.getResourceAsStream(resource)) {
+            return JsonMapper.shared().readTree(in);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

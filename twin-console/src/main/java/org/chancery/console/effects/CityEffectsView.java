@@ -1,0 +1,103 @@
+package org.chancery.console.effects;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.router.Route;
+import com.vaadin.flow.server.auth.AnonymousAllowed;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.PublicLayout;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.engine.CityCaseService.Effect;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.twin.CityVocabulary;
+import org.chancery.twin.DigitalTwin;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** Describes the state before and after each closed city case, presenting bad and good outcomes alike. */
+@Route(value = "city/effects", layout = PublicLayout.class)
+@AnonymousAllowed
+public class CityEffectsView extends AbstractConsoleView {
+
+    private static final long serialVersionUID = 1;
+    private static final int MAX_EFFECTS = 100;
+
+    public CityEffectsView(Engine engine, ObjectProvider<DigitalTwin> twins, DateTimeFormats time, ErrorMessages errors) {
+        super("effects.title");
+        addClassName("effects");
+        Paragraph lead = new Paragraph(t("effects.lead"));
+        lead.addClassName("lead");
+        add(new H1(t("effects.title")), lead);
+        DigitalTwin twin = twins.getIfAvailable();
+        if (twin == null) {
+            add(emptyState("effects.no-twin"));
+            return;
+        }
+        try {
+            List<Effect> effects = engine.city().cityCases().effects(MAX_EFFECTS);
+            add(effects.isEmpty() ? emptyState("effects.none") : summary(effects));
+            effects.forEach(effect -> add(effectSection(effect, twin, time)));
+        } catch (EngineException error) {
+            add(errors.banner(error, getLocale()));
+        }
+        Paragraph check = new Paragraph(t("effects.check") + " ");
+        check.add(new Anchor("verify", t("login.verify")));
+        add(new H2(t("effects.how")), new Paragraph(t("effects.how.text")), check);
+    }
+
+    private Div emptyState(String key) {
+        Div empty = new Div(new Paragraph(t(key)));
+        empty.addClassName("empty");
+        return empty;
+    }
+
+    private Paragraph summary(List<Effect> effects) {
+        Function<EffectDirection, Long> countOf = direction ->
+                effects.stream().filter(effect -> EffectDirection.of(effect) == direction).count();
+        return new Paragraph(t(
+                "effects.count",
+                effects.size(),
+                countOf.apply(EffectDirection.BETTER),
+                countOf.apply(EffectDirection.UNCHANGED),
+                countOf.apply(EffectDirection.WORSE)));
+    }
+
+    private Section effectSection(Effect effect, DigitalTwin twin, DateTimeFormats time) {
+        String language = getLocale().getLanguage().equals("en") ? "en" : "zh-CN";
+        EffectDirection direction = EffectDirection.of(effect);
+        Span verdict = new Span(t("effects.change." + direction));
+        verdict.addClassName("tag");
+        H2 place = new H2(twin.publicName(effect.subject(), language).orElse(t("effects.unnamed")));
+        Anchor receipt = new Anchor("api/receipts/" + effect.leaf(), t("effects.receipt", effect.caseNumber()));
+        receipt.getElement().setAttribute("download", effect.caseNumber() + ".receipt");
+        receipt.setRouterIgnore(true);
+        Paragraph closed = new Paragraph(t("effects.closed", time.dateTime(effect.at(), getLocale())) + " ");
+        closed.addClassName("hint");
+        closed.add(receipt);
+        Section section = new Section(new Div(place, verdict), new Paragraph(describe(effect, direction)));
+        String forecast = effect.metric().equals(CityVocabulary.TRAVEL_TIME) ? "effects.without.travelTime" : "effects.without";
+        effect.baseline().ifPresent(without -> section.add(new Paragraph(t(forecast, without))));
+        section.add(closed);
+        section.addClassNames("effect", "effect-" + direction.name().toLowerCase(Locale.ROOT));
+        return section;
+    }
+
+    private String describe(Effect effect, EffectDirection direction) {
+        String quantity = EffectDirection.hasKnownDirection(effect) ? effect.metric() : "other";
+        String measured = t("effects.of." + quantity, effect.before(), effect.after(), effect.metric());
+        if (direction == EffectDirection.UNCHANGED || effect.before() <= 0 || quantity.equals("trusted")) {
+            return measured;
+        }
+        double share = Math.abs(effect.after() / effect.before() - 1);
+        return t(effect.after() < effect.before() ? "effects.less" : "effects.more", measured, share);
+    }
+}

@@ -1,0 +1,66 @@
+package org.chancery.console.erasures;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import java.util.List;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.ErasureService.LegalBasis;
+import org.chancery.engine.ErasureService.State;
+
+/** The section of the case page in which applicants request their erasure and see its status. */
+public class ApplicantErasurePanel extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient Engine engine;
+    private final transient ErrorMessages errors;
+    private final transient ErasureFormatter formatter;
+    private final Div body = new Div();
+    private String caseNumber = "";
+
+    public ApplicantErasurePanel(Engine engine, ErrorMessages errors, ErasureFormatter formatter) {
+        this.engine = engine;
+        this.errors = errors;
+        this.formatter = formatter;
+        addClassName("own-erasure");
+        add(new H2(getTranslation("erasure.own")), body);
+    }
+
+    public void show(String number) {
+        caseNumber = number;
+        Actor actor = CurrentUser.actor();
+        body.removeAll();
+        boolean applicant = actor.hasRole(Actor.Role.APPLICANT);
+        setVisible(applicant);
+        if (!applicant) {
+            return;
+        }
+        List<Erasure> requests = engine.erasures().list(actor).stream()
+                .filter(one -> one.caseNumber().equals(number) && one.state() != State.DECLINED)
+                .toList();
+        requests.forEach(one -> body.add(formatter.details(one, getLocale())));
+        if (requests.stream().noneMatch(one -> one.person().equals(actor.personId()))) {
+            NativeButton requestButton = new NativeButton(getTranslation("erasure.own.ask"), click -> requestErasure());
+            requestButton.addClassNames("action", "plain");
+            body.add(new Paragraph(getTranslation("erasure.own.text")), requestButton);
+        }
+    }
+
+    private void requestErasure() {
+        Actor actor = CurrentUser.actor();
+        try {
+            engine.erasures().request(actor, caseNumber, actor.personId(), LegalBasis.PERSON_REQUEST, false);
+            show(caseNumber);
+        } catch (EngineException error) {
+            body.addComponentAsFirst(errors.banner(error, getLocale()));
+        }
+    }
+}

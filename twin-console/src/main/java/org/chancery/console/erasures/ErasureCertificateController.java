@@ -1,0 +1,55 @@
+package org.chancery.console.erasures;
+
+import java.nio.charset.StandardCharsets;
+import java.util.function.BiFunction;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.ledger.Receipt;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves erasure certificates as verifiable files. */
+@RestController
+class ErasureCertificateController {
+
+    private final Engine engine;
+
+    ErasureCertificateController(Engine engine) {
+        this.engine = engine;
+    }
+
+    @GetMapping("/receipts/erasures/{id}")
+    ResponseEntity<byte[]> certificate(@PathVariable String id) {
+        return download(id, engine.erasures()::certificate);
+    }
+
+    @GetMapping("/receipts/erasures/households/{id}")
+    ResponseEntity<byte[]> ofHousehold(@PathVariable String id) {
+        return download(id, engine.city().households()::certificate);
+    }
+
+    private static ResponseEntity<byte[]> download(String id, BiFunction<Actor, String, Receipt> certificate) {
+        try {
+            byte[] file = certificate.apply(CurrentUser.actor(), id).text().getBytes(StandardCharsets.UTF_8);
+            String name = "erasure-" + id.replaceAll("[^A-Za-z0-9_-]", "") + ".receipt";
+            return ResponseEntity.ok()
+                    .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                    .header(
+                            HttpHeaders.CONTENT_DISPOSITION,
+                            ContentDisposition.attachment()
+                                    .filename(name)
+                                    .build()
+                                    .toString())
+                    .body(file);
+        } catch (EngineException.NotPermitted hidden) { // do not reveal that it exists
+            throw new EngineException.NotFound("certificate", id);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package org.chancery.console.erasures;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ErasureService;
+import org.chancery.engine.ErasureService.Progress;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.HouseholdService;
+
+/** Shows an erasure's subject and status, and lets the data officer decide on it if permitted. */
+class ErasureDecisionPanel extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient ErrorMessages errors;
+    private final transient Progress erasure;
+    private final Div feedback = new Div();
+
+    ErasureDecisionPanel(ErasureService erasures, ErrorMessages errors, ErasureFormatter formatter, ErasureService.Erasure erasure) {
+        this(errors, erasure);
+        Actor actor = CurrentUser.actor();
+        add(new H2(getTranslation("erasures.one", erasure.caseNumber())), feedback);
+        erasures.dataSubjects(actor, erasure.caseNumber()).stream()
+                .filter(person ->
+                        person.id().equals(erasure.person()) || erasure.keys().contains(person.id()))
+                .forEach(person -> add(formatter.describePerson(person, getLocale())));
+        add(formatter.details(erasure, getLocale()));
+        if (erasure.state() == State.REQUESTED) {
+            add(
+                    new AffectedDocumentsPanel(erasures.affectedDocuments(actor, erasure.caseNumber(), erasure.person()), formatter),
+                    decisionControls(
+                            getTranslation("erasures.final.text"),
+                            () -> erasures.confirm(actor, erasure.id()),
+                            () -> erasures.decline(actor, erasure.id())));
+        }
+    }
+
+    ErasureDecisionPanel(HouseholdService households, ErrorMessages errors, ErasureFormatter formatter, HouseholdService.Erasure erasure) {
+        this(errors, erasure);
+        Actor actor = CurrentUser.actor();
+        add(new H2(getTranslation("households.erasure.at", erasure.device())), feedback);
+        households.tenancies(actor, erasure.device()).stream()
+                .filter(tenancy -> tenancy.number() == erasure.tenancy())
+                .forEach(tenancy -> add(new Paragraph(formatter.household(tenancy, getLocale()))));
+        add(formatter.details(erasure, getLocale()));
+        if (erasure.state() == State.REQUESTED) {
+            add(decisionControls(
+                    getTranslation("households.final.text"),
+                    () -> households.confirmErasure(actor, erasure.id()),
+                    () -> households.declineErasure(actor, erasure.id())));
+        }
+    }
+
+    private ErasureDecisionPanel(ErrorMessages errors, Progress erasure) {
+        this.errors = errors;
+        this.erasure = erasure;
+        addClassName("erasure-decision");
+    }
+
+    boolean isUpToDate(Progress other) {
+        return erasure.equals(other);
+    }
+
+    private Div decisionControls(String warning, Runnable onConfirm, Runnable onDecline) {
+        boolean ownRequest = erasure.requestedBy().equals(CurrentUser.actor().personId());
+        NativeButton decline = new NativeButton(
+                getTranslation(ownRequest ? "erasures.withdraw" : "erasures.decline"), click -> execute(onDecline));
+        decline.addClassNames("action", "plain");
+        Div bar = new Div();
+        bar.addClassName("holding");
+        if (ownRequest) {
+            bar.add(new Paragraph(getTranslation("erasures.second")), decline);
+            return bar;
+        }
+        NativeButton confirm = new NativeButton(getTranslation("erasures.confirm"));
+        confirm.addClassNames("action", "primary");
+        confirm.addClickListener(click -> {
+            confirm.setEnabled(false);
+            execute(onConfirm);
+            confirm.setEnabled(true);
+        });
+        bar.add(confirm, decline);
+        return new Div(new MessageBanner(MessageBanner.Kind.NOTE, getTranslation("erasures.final"), warning, bar));
+    }
+
+    private void execute(Runnable action) {
+        feedback.removeAll();
+        try {
+            action.run();
+            ErasuresView.navigate("id", erasure.id());
+        } catch (EngineException error) {
+            feedback.add(errors.banner(error, getLocale()));
+        }
+    }
+}

@@ -1,0 +1,162 @@
+package org.chancery.console.erasures;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.shell.KeyValueList;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.CaseService;
+import org.chancery.engine.ErasureService.Progress;
+import org.chancery.engine.ErasureService.Erasure;
+import org.chancery.engine.ErasureService.Hold;
+import org.chancery.engine.ErasureService.AffectedDocument;
+import org.chancery.engine.ErasureService.DataSubject;
+import org.chancery.engine.ErasureService.State;
+import org.chancery.engine.HouseholdService.Tenancy;
+import org.chancery.engine.NotificationService;
+
+/** Formats erasures in the user's language. */
+public final class ErasureFormatter {
+
+    private final MessageBundles texts;
+    private final DisplayNameResolver people;
+    private final DateTimeFormats time;
+
+    public ErasureFormatter(MessageBundles texts, DisplayNameResolver people, DateTimeFormats time) {
+        this.texts = texts;
+        this.people = people;
+        this.time = time;
+    }
+
+    String message(Locale locale, String key, Object... parameters) {
+        return texts.getTranslation(key, locale, parameters);
+    }
+
+    String state(Progress erasure, Locale locale) {
+        String key = erasure.state() == State.ERASED && !erasure.pending().isEmpty()
+                ? "erasure.state.PENDING"
+                : "erasure.state." + erasure.state();
+        return message(locale, key, String.join(", ", erasure.pending()));
+    }
+
+    /**
+     * Identifies a data subject as far as the officer may know: by field labels and, for list entries, distinguishing
+     * values.
+     */
+    Div describePerson(DataSubject person, Locale locale) {
+        Div description = new Div();
+        description.addClassName("entry-fields");
+        if (person.applicant()) {
+            description.add(new Span(message(locale, "erasure.applicant")));
+        } else if (person.fields().isEmpty()) {
+            description.add(new Span(message(locale, "erasure.of-papers")));
+        }
+        if (person.former()) {
+            description.add(new Span(message(locale, "erasure.former")));
+        }
+        person.fields().forEach(field -> description.add(new Span(field(field, locale))));
+        return description;
+    }
+
+    private String field(CaseService.Field field, Locale locale) {
+        String label = field.name().endsWith(NotificationService.ADDRESS_FIELD)
+                ? message(locale, "contact.field")
+                : ModelTextCache.localize(field.labels(), locale);
+        int bracket = field.name().indexOf('[');
+        String name = bracket < 0
+                ? label
+                : label + " "
+                        + (Integer.parseInt(field.name()
+                                        .substring(bracket + 1, field.name().length() - 1))
+                                + 1);
+        return field.value()
+                .map(value -> message(locale, "erasure.entry", name, stripJson(value)))
+                .orElse(name);
+    }
+
+    /** Returns an entry's values without the JSON syntax. */
+    private static String stripJson(String json) {
+        return List.of(json.replaceAll("[\\[\\]{}]", "").split(",")).stream()
+                .map(member -> member.replaceAll("^\"[^\"]*\":", "").replace("\"", ""))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Identifies a household by its tenancy period, the only thing that distinguishes it. */
+    String household(Tenancy tenancy, Locale locale) {
+        String key = "households.span" + (tenancy.since().isPresent() ? ".since" : "")
+                + (tenancy.until().isPresent() ? ".until" : "");
+        return message(
+                locale,
+                key,
+                tenancy.number(),
+                tenancy.since().map(at -> formatTime(at, locale)).orElse(""),
+                tenancy.until().map(at -> formatTime(at, locale)).orElse(""));
+    }
+
+    String hold(Hold hold, Locale locale) {
+        return hold.until()
+                .map(until -> message(locale, "erasure.hold.RETENTION", hold.caseNumber(), time.longDate(until, locale)))
+                .orElseGet(() -> message(locale, "erasure.hold.OPEN_CASE", hold.caseNumber()));
+    }
+
+    String document(AffectedDocument document, Locale locale) {
+        String by = personName(document.by(), locale);
+        String author = texts.find("org." + document.organisation(), locale)
+                .map(office -> message(locale, "person.of", by, office))
+                .orElse(by);
+        return message(locale, "erasures.paper." + document.kind(), document.caseNumber(), author, formatTime(document.at(), locale));
+    }
+
+    KeyValueList details(Progress erasure, Locale locale) {
+        KeyValueList details = new KeyValueList()
+                .addItem(message(locale, "erasure.state"), state(erasure, locale))
+                .addItem(message(locale, "erasure.ground"), message(locale, "erasure.ground." + erasure.legalBasis()))
+                .addItem(
+                        message(locale, "erasure.requested"),
+                        message(
+                                locale,
+                                "erasure.by",
+                                personName(erasure.requestedBy(), locale),
+                                time.dateTime(erasure.requestedAt(), locale)));
+        if (erasure instanceof Erasure ofPerson && !ofPerson.overriddenHolds().isEmpty()) {
+            details.addItem(
+                    message(locale, "erasure.despite"),
+                    ofPerson.overriddenHolds().stream()
+                            .map(kind -> message(locale, "erasure.despite." + kind))
+                            .sorted()
+                            .collect(Collectors.joining(", ")));
+        }
+        erasure.decidedAt()
+                .ifPresent(at -> details.addItem(
+                        message(locale, "erasure.decided"),
+                        message(locale, "erasure.by", personName(erasure.decidedBy(), locale), time.dateTime(at, locale))));
+        erasure.erasedAt().ifPresent(at -> details.addItem(message(locale, "erasure.erased"), time.dateTime(at, locale)));
+        if (erasure.state() == State.ERASED) {
+            details.addItem(message(locale, "erasure.purged"), String.join(", ", erasure.purged()));
+            details.addItem(message(locale, "erasure.certificate"), certificateLink(erasure, locale));
+        }
+        return details;
+    }
+
+    Anchor certificateLink(Progress erasure, Locale locale) {
+        String basePath = erasure instanceof Erasure ? "receipts/erasures/" : "receipts/erasures/households/";
+        Anchor link = new Anchor(basePath + erasure.id(), message(locale, "erasure.certificate.get"));
+        link.getElement().setAttribute("download", true);
+        link.setRouterIgnore(true);
+        return link;
+    }
+
+    String formatTime(java.time.Instant at, Locale locale) {
+        return time.dateTime(at, locale);
+    }
+
+    private String personName(String person, Locale locale) {
+        return people.name(person, locale).orElseGet(() -> message(locale, people.placeholderKey(person)));
+    }
+}

@@ -1,0 +1,42 @@
+package org.chancery.console.erasures;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.chancery.console.shell.HtmlSelect;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ErasureService.LegalBasis;
+
+/** Lets an officer choose a reason and request an erasure, then opens the request. */
+class ErasureRequestBar extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    /** @param request creates the request and returns its id */
+    ErasureRequestBar(List<LegalBasis> reasons, String label, ErrorMessages errors, Function<LegalBasis, String> request) {
+        Map<String, String> options = new LinkedHashMap<>();
+        reasons.forEach(reason -> options.put(reason.name(), getTranslation("erasure.ground." + reason)));
+        HtmlSelect reason = new HtmlSelect(options);
+        reason.getElement().setAttribute("aria-label", getTranslation("erasure.ground"));
+        Div errorArea = new Div();
+        NativeButton send = new NativeButton(label);
+        send.addClassNames("action", "primary");
+        send.addClickListener(click -> {
+            send.setEnabled(false);
+            errorArea.removeAll();
+            try {
+                ErasuresView.navigate("id", request.apply(LegalBasis.valueOf(reason.value())));
+            } catch (EngineException error) {
+                errorArea.add(errors.banner(error, getLocale()));
+                send.setEnabled(true);
+            }
+        });
+        Div bar = new Div(reason, send);
+        bar.addClassName("search-bar");
+        add(errorArea, bar);
+    }
+}

@@ -1,0 +1,99 @@
+package org.chancery.console.form;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Applies a model's texts to its form-js schema. */
+public final class FormSchemaLocalizer {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    private FormSchemaLocalizer() {}
+
+    public static JsonNode localize(JsonNode schema, Map<String, String> texts) {
+        JsonNode copy = schema.deepCopy();
+        walk(copy, texts);
+        return copy;
+    }
+
+    /** Returns a field's label. A key such as {@code list[0].field} uses the inner field's label. */
+    static String label(JsonNode schema, String key, Map<String, String> texts) {
+        String fieldKey = key.replaceAll("^.+]\\.", "");
+        return Optional.ofNullable(texts.get("field." + fieldKey))
+                .or(() -> find(schema, fieldKey).map(node -> node.path("label").asString(fieldKey)))
+                .orElse(fieldKey);
+    }
+
+    /** Parses lists, which the engine stores as JSON text but form-js needs as arrays. */
+    static Map<String, Object> parseLists(Map<String, Object> values) {
+        Map<String, Object> parsed = new LinkedHashMap<>(values);
+        parsed.replaceAll((key, value) -> {
+            if (value instanceof String text && text.startsWith("[") && text.endsWith("]")) {
+                try {
+                    return JSON.readTree(text);
+                } catch (JacksonException notJson) {
+                    return value; // plain text in brackets
+                }
+            }
+            return value;
+        });
+        return parsed;
+    }
+
+    private static void walk(JsonNode node, Map<String, String> texts) {
+        for (JsonNode child : node.path("components")) {
+            if (child instanceof ObjectNode component) {
+                localizeComponent(component, texts);
+                walk(component, texts);
+            }
+        }
+    }
+
+    private static void localizeComponent(ObjectNode component, Map<String, String> texts) {
+        String key = component
+                .path("key")
+                .asString(component.path("path").asString(component.path("id").asString("")));
+        putIfPresent(component, "label", texts.get("field." + key));
+        if (component.has("dateLabel")) {
+            putIfPresent(component, "dateLabel", texts.get("field." + key));
+        }
+        if (component.path("readonly").asBoolean(false)) {
+            component.remove("description"); // input hints are irrelevant in read-only fields
+        } else {
+            putIfPresent(component, "description", texts.get("help." + key));
+        }
+        putIfPresent(component, "text", texts.get("text." + component.path("id").asString("")));
+        for (JsonNode option : component.path("values")) {
+            if (option instanceof ObjectNode choice) {
+                putIfPresent(
+                        choice,
+                        "label",
+                        texts.get("option." + key + "." + choice.path("value").asString("")));
+            }
+        }
+    }
+
+    private static void putIfPresent(ObjectNode node, String name, String text) {
+        if (text != null) {
+            node.put(name, text);
+        }
+    }
+
+    private static Optional<JsonNode> find(JsonNode node, String key) {
+        for (JsonNode child : node.path("components")) {
+            if (child.path("key").asString("").equals(key)) {
+                return Optional.of(child);
+            }
+            Optional<JsonNode> nested = find(child, key);
+            if (nested.isPresent()) {
+                return nested;
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,57 @@
+package org.chancery.console.form;
+
+import com.vaadin.flow.component.UI;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
+import org.chancery.console.security.CurrentUser;
+
+/**
+ * Unsent form input, stored per browser tab so that it survives a page reload. It is personal data and is discarded
+ * when the tab closes. It is keyed by user, page URL and form schema; {@code chancery-form.js} reads and writes it.
+ *
+ * <p>This is not a draft. Tasks have a server-side draft ({@link TaskDraftControl}), and the tab then stores only the
+ * input since the last save.
+ */
+public final class UnsentInputStorage {
+
+    private static final String KEY_PREFIX = "chancery.typed/";
+
+    private UnsentInputStorage() {}
+
+    /** Returns the storage key for the current user's input in a form on the current page. */
+    static String storageKey(UI ui, String schema) {
+        return userPrefix() + ui.getActiveViewLocation().getPathWithQueryParameters() + "#" + digest(schema);
+    }
+
+    static void remove(UI ui, String key) {
+        ui.getPage().executeJs("sessionStorage.removeItem($0)", key);
+    }
+
+    /** Removes the stored input of everyone except the current user. */
+    public static void clearOtherUsers(UI ui) {
+        ui.getPage()
+                .executeJs(
+                        "Object.keys(sessionStorage).filter(key => key.startsWith($0) && !key.startsWith($1))"
+                                + ".forEach(key => sessionStorage.removeItem(key))",
+                        KEY_PREFIX,
+                        userPrefix());
+    }
+
+    /** Anonymous users get a prefix that matches no account. */
+    private static String userPrefix() {
+        return KEY_PREFIX + CurrentUser.find().map(person -> person.account().personId()).orElse("-") + "/";
+    }
+
+    private static String digest(String schema) {
+        try {
+            return Base64.getUrlEncoder()
+                    .withoutPadding()
+                    .encodeToString(
+                            MessageDigest.getInstance("SHA-256").digest(schema.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is not available", e);
+        }
+    }
+}

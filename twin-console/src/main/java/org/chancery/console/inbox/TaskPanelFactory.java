@@ -1,0 +1,95 @@
+package org.chancery.console.inbox;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H3;
+import java.util.Locale;
+import org.chancery.console.security.DisplayNameResolver;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.cases.CaseProgressPanel;
+import org.chancery.console.cases.RatedCasePanel;
+import org.chancery.console.city.CaseEvidenceController;
+import org.chancery.console.city.CaseEvidencePanel;
+import org.chancery.console.sla.SlaPanelFactory;
+import org.chancery.console.organisation.OrganisationViewContext;
+import org.chancery.console.documents.DocumentPanelFactory;
+import org.chancery.console.shell.UiChangeBroadcaster;
+import org.chancery.console.shell.ModelTextCache;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Engine;
+import org.chancery.engine.UserTaskService;
+
+/** Creates task panels and holds their dependencies. */
+public final class TaskPanelFactory {
+
+    final Engine engine;
+    final ModelTextCache texts;
+    final ErrorMessages errors;
+    final SlaPanelFactory slaPanels;
+    final DateTimeFormats time;
+    private final DocumentPanelFactory documentPanels;
+    private final CaseEvidenceController evidencePanels;
+    private final UiChangeBroadcaster live;
+    private final DisplayNameResolver people;
+    private final MessageBundles messages;
+
+    public TaskPanelFactory(
+            Engine engine,
+            ModelTextCache texts,
+            ErrorMessages errors,
+            DisplayNameResolver people,
+            MessageBundles messages,
+            DateTimeFormats time,
+            DocumentPanelFactory documentPanels,
+            CaseEvidenceController evidencePanels,
+            SlaPanelFactory slaPanels,
+            UiChangeBroadcaster live) {
+        this.slaPanels = slaPanels;
+        this.engine = engine;
+        this.texts = texts;
+        this.errors = errors;
+        this.people = people;
+        this.messages = messages;
+        this.time = time;
+        this.documentPanels = documentPanels;
+        this.evidencePanels = evidencePanels;
+        this.live = live;
+    }
+
+    TaskPanel create(String taskId, TaskPanel.Listener listener) {
+        return new TaskPanel(this, taskId, listener);
+    }
+
+    OrganisationViewContext organisationContext() {
+        return new OrganisationViewContext(engine.backOffice().organisation(), errors, people, messages);
+    }
+
+    /** Creates the sidebar of a task form: the case's diagram, documents, comments and history. */
+    Div sidebar(UserTaskService.Task task) {
+        Div sidebar = new Div();
+        sidebar.addClassName("task-beside");
+        if (!task.caseNumber().isEmpty()) {
+            CaseProgressPanel progress = new CaseProgressPanel(engine, texts, time, people, live, task.caseNumber());
+            RatedCasePanel rated = new RatedCasePanel(engine, texts, time, H3::new);
+            rated.show(task.caseNumber());
+            CaseEvidencePanel evidence = evidencePanels.panel(H3::new);
+            evidence.show(task.caseNumber());
+            sidebar.add(rated, evidence, progress, documentPanels.create(task.caseNumber(), H3::new), progress.history());
+        }
+        return sidebar;
+    }
+
+    /** Describes the task's assignee. */
+    String assigneeLabel(UserTaskService.Task task, Locale locale) {
+        return task.assignee()
+                .map(person -> person.equals(CurrentUser.actor().personId())
+                        ? messages.getTranslation("inbox.task.mine", locale)
+                        : messages.getTranslation(
+                                "inbox.task.held",
+                                locale,
+                                people.name(person, locale)
+                                        .orElseGet(() -> messages.getTranslation("person.unnamed", locale))))
+                .orElseGet(() -> messages.getTranslation("inbox.task.free", locale));
+    }
+}

@@ -1,0 +1,68 @@
+package org.chancery.console.migration;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Span;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.chancery.console.batches.ProcessAdminContext;
+import org.chancery.console.shell.DataTable;
+import org.chancery.engine.ProcessAdminService.Mapping;
+import org.chancery.engine.ProcessAdminService.Request;
+
+/** Lists each element with waiting cases, its migration target and any obstacle. */
+class MigrationMappingTable extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient ProcessAdminContext context;
+    private final transient Request request;
+    private final String to;
+
+    /** @param from the id of the source definition; {@code to} is the id of the target */
+    MigrationMappingTable(ProcessAdminContext context, Request request, String from, String to, List<Mapping> mappings) {
+        this.context = context;
+        this.request = request;
+        this.to = to;
+        DataTable rows = new DataTable(
+                getTranslation("migration.step.mapping"),
+                Stream.of("migration.current-step", "migration.cases", "migration.becomes", "migration.check")
+                        .map(this::getTranslation)
+                        .toList());
+        for (Mapping mapping : mappings) {
+            String name = context.elementName(from, mapping.element(), getLocale());
+            rows.addRow(
+                    new Span(name),
+                    new Span(getTranslation("batch.number", mapping.cases())),
+                    mapping.choices().isEmpty()
+                            ? new Span(mapping.target().map(this::targetName).orElse("–"))
+                            : targetSelect(mapping, name),
+                    mapping.obstacle()
+                            .map(code -> ProcessAdminContext.styled(
+                                    new Span(context.errorMessage(code, from, mapping.element(), getLocale())), "blocks"))
+                            .orElseGet(() -> ProcessAdminContext.styled(new Span(getTranslation("migration.fits")), "fits")));
+        }
+        add(rows);
+    }
+
+    private String targetName(String element) {
+        return context.elementName(to, element, getLocale());
+    }
+
+    private Component targetSelect(Mapping mapping, String name) {
+        Map<String, String> options = new LinkedHashMap<>(Map.of("", getTranslation("migration.unmapped")));
+        mapping.choices().forEach(choice -> options.put(choice, targetName(choice)));
+        MigrationSelect select =
+                new MigrationSelect("map-" + mapping.element(), options, mapping.target().orElse(""), target -> {
+                    Map<String, String> overrides = new HashMap<>(request.renamed());
+                    overrides.put(mapping.element(), target);
+                    overrides.values().remove("");
+                    return Request.migration(request.subject(), request.from(), request.to(), overrides);
+                });
+        select.getElement().setAttribute("aria-label", getTranslation("migration.becomes.of", name));
+        return ProcessAdminContext.styled(new Div(select), "ground-field");
+    }
+}

@@ -1,0 +1,91 @@
+package org.chancery.console.nodes;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ClusterNodeService;
+import org.chancery.ledger.NodeRole;
+import org.chancery.ledger.ClusterMembership;
+
+/** A form for proposing a membership change: add or rekey a node, remove one, or both; or change a role, or upgrade. */
+class MembershipChangeForm extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient NodesView.Context context;
+    private final Div feedback = new Div();
+    private final LabelledField line;
+    private final LabelledField leaving;
+    private final LabelledField other;
+    private final LabelledField password;
+
+    MembershipChangeForm(NodesView.Context context, ClusterNodeService.Overview overview) {
+        List<String> nodes = overview.nodes().stream().map(ClusterMembership.Node::id).toList();
+        this.context = context;
+        line = LabelledField.textArea("node-line", getTranslation("nodes.line"), getTranslation("nodes.line.hint"));
+        leaving = LabelledField.select(
+                "node-leaving", getTranslation("nodes.leaving"), getTranslation("nodes.leaving.none"), nodes);
+        other = LabelledField.select(
+                "node-other",
+                getTranslation("nodes.other"),
+                getTranslation("nodes.leaving.none"),
+                roleAndUpgradeOptions(nodes, overview.version()),
+                new MembershipChangeFormatter(this::getTranslation)::format);
+        password = LabelledField.password("node-password", getTranslation("nodes.password"));
+        NativeButton send = new NativeButton(getTranslation("nodes.propose"), click -> propose());
+        send.addClassNames("action", "primary");
+        add(new H2(getTranslation("nodes.new")), new Paragraph(getTranslation("nodes.new.text")), feedback);
+        add(line, leaving, other, password, send);
+    }
+
+    private static List<String> roleAndUpgradeOptions(List<String> nodes, ClusterNodeService.Version version) {
+        List<String> lines = new ArrayList<>();
+        if (version.newest() > version.inForce()) {
+            lines.add("upgrade " + version.newest());
+        }
+        for (String node : nodes) {
+            Stream.of(NodeRole.values()).forEach(role -> lines.add("role " + node + " " + role.label()));
+        }
+        return lines;
+    }
+
+    private void propose() {
+        feedback.removeAll();
+        List<String> changes = new ArrayList<>();
+        Optional.of(line.value()).filter(text -> !text.isEmpty()).ifPresent(changes::add);
+        Optional.of(leaving.value()).filter(node -> !node.isEmpty()).ifPresent(node -> changes.add("remove " + node));
+        Optional.of(other.value()).filter(text -> !text.isEmpty()).ifPresent(changes::add);
+        if (changes.isEmpty()) {
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.nothing"), ""));
+        } else if (changes.size() > 1 && !other.value().isEmpty()) {
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.other.alone"), ""));
+        } else if (context.reauthenticator().verify(password.value())) {
+            submit(changes);
+        } else {
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.password.wrong"), ""));
+        }
+        password.clear();
+    }
+
+    private void submit(List<String> changes) {
+        try {
+            String number = context.nodes().propose(CurrentUser.actor(), changes);
+            line.clear();
+            leaving.clear();
+            other.clear();
+            feedback.add(new MessageBanner(
+                    MessageBanner.Kind.DONE, getTranslation("nodes.sent", number), getTranslation("nodes.sent.text")));
+        } catch (EngineException error) {
+            feedback.add(context.errors().banner(error, getLocale()));
+        }
+    }
+}

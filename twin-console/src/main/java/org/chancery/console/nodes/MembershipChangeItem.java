@@ -1,0 +1,96 @@
+package org.chancery.console.nodes;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.engine.Actor;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ClusterNodeService;
+
+/** Shows one membership change with its proposer, and lets the user decide on it if permitted. */
+class MembershipChangeItem extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient NodesView.Context context;
+    private final transient ClusterNodeService.ChangeRequest change;
+    private final Div feedback = new Div();
+    private final LabelledField password;
+
+    MembershipChangeItem(NodesView.Context context, ClusterNodeService.ChangeRequest change) {
+        this.context = context;
+        this.change = change;
+        this.password = LabelledField.password("node-password-" + change.number(), getTranslation("nodes.password"));
+        addClassName("finding");
+        MembershipChangeFormatter formatter = new MembershipChangeFormatter(this::getTranslation);
+        UnorderedList changes = new UnorderedList();
+        change.changes().forEach(line -> changes.add(new ListItem(formatter.format(line))));
+        Paragraph header = new Paragraph(getTranslation("nodes.order", change.number(), state()));
+        header.addClassName("finding-place");
+        add(header, changes, step("nodes.proposed", change.proposed()));
+        change.decided()
+                .ifPresent(decided -> add(
+                        step(change.state() == ClusterNodeService.State.ORDERED ? "nodes.confirmed" : "nodes.declined", decided)));
+        if (change.state() == ClusterNodeService.State.PROPOSED && CurrentUser.actor().hasRole(Actor.Role.ADMINISTRATOR)) {
+            add(feedback, decisionControls());
+        }
+    }
+
+    boolean isUpToDate(ClusterNodeService.ChangeRequest latest) {
+        return change.equals(latest);
+    }
+
+    private String state() {
+        return getTranslation("nodes.state." + change.state());
+    }
+
+    private Paragraph step(String key, ClusterNodeService.Step step) {
+        String who = context.people().name(step.by(), getLocale()).orElseGet(() -> getTranslation("person.someone"));
+        return new Paragraph(getTranslation(key, who, step.node(), context.time().dateTime(step.at(), getLocale())));
+    }
+
+    private Div decisionControls() {
+        boolean ownProposal = change.proposed().by().equals(CurrentUser.actor().personId());
+        NativeButton decline = new NativeButton(
+                getTranslation(ownProposal ? "nodes.withdraw" : "nodes.decline"),
+                click -> execute(() -> context.nodes().decline(CurrentUser.actor(), change.number())));
+        decline.addClassNames("action", "plain");
+        Div bar = new Div();
+        bar.addClassName("holding");
+        if (ownProposal) {
+            bar.add(
+                    new Paragraph(
+                            getTranslation("nodes.second", change.proposed().node())),
+                    decline);
+            return bar;
+        }
+        NativeButton confirm = new NativeButton(getTranslation("nodes.confirm"), click -> confirm());
+        confirm.addClassNames("action", "primary");
+        bar.add(password, confirm, decline);
+        return bar;
+    }
+
+    private void confirm() {
+        if (context.reauthenticator().verify(password.value())) {
+            execute(() -> context.nodes().confirm(CurrentUser.actor(), change.number(), change.changes()));
+        } else {
+            feedback.removeAll();
+            feedback.add(new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("nodes.password.wrong"), ""));
+        }
+        password.clear();
+    }
+
+    private void execute(Runnable action) {
+        feedback.removeAll();
+        try {
+            action.run();
+        } catch (EngineException error) {
+            feedback.add(context.errors().banner(error, getLocale()));
+        }
+    }
+}

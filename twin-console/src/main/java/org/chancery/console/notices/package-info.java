@@ -1,2 +1,0 @@
-/** Notifications for applicants, on screen and by e-mail. */
-package org.chancery.console.notices;

@@ -1,0 +1,43 @@
+package org.chancery.console.notifications;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.NotificationService.Kind;
+import org.chancery.engine.NotificationService.CaseNotification;
+
+/** Formats notifications, with the same wording on screen and in every channel. */
+public record NotificationFormatter(MessageBundles texts, DateTimeFormats time) {
+
+    /** Returns a one-line summary of the event. */
+    public String title(CaseNotification notification, Locale locale) {
+        String status = texts.getTranslation("status." + notification.status(), locale);
+        return texts.getTranslation("notification." + notification.kind(), locale, status);
+    }
+
+    /**
+     * Describes the next step and its deadline.
+     *
+     * @param modelTexts the texts of the case's model: {@code notice.KIND} replaces the default text, and
+     *     {@code status.STATUS}, such as the legal remedy against a refusal, is added when the status changes
+     */
+    public List<String> sentences(CaseNotification notification, Map<String, String> modelTexts, Locale locale) {
+        List<String> sentences = new ArrayList<>();
+        sentences.add(modelTexts.getOrDefault(
+                "notice." + notification.kind(), texts.getTranslation("notification." + notification.kind() + ".next", locale)));
+        if (Set.of(Kind.ASKED, Kind.DECIDED, Kind.CLOSED).contains(notification.kind())) {
+            Optional.ofNullable(modelTexts.get("status." + notification.status())).ifPresent(sentences::add);
+        }
+        String dueKey = notification.kind() == Kind.ASKED ? "notification.by.you" : "notification.by.office";
+        notification.due().ifPresent(due -> sentences.add(texts.getTranslation(dueKey, locale, time.dateTime(due, locale))));
+        if (notification.kind() == Kind.LATE && notification.due().isEmpty()) {
+            sentences.add(texts.getTranslation("notification.by.overdue", locale));
+        }
+        return sentences;
+    }
+}

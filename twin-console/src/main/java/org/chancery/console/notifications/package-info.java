@@ -1,0 +1,2 @@
+/** Notifications for applicants, on screen and by e-mail. */
+package org.chancery.console.notifications;

@@ -1,0 +1,2 @@
+/** Views for the organisation, substitutions and task handover. */
+package org.chancery.console.organisation;

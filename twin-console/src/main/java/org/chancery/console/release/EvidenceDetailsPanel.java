@@ -1,0 +1,70 @@
+package org.chancery.console.release;
+
+import com.vaadin.flow.component.UI;
+import com.vaadin.flow.component.UIDetachedException;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import org.chancery.console.checks.CheckResultList;
+import org.chancery.console.scenarios.ScenarioSummaryPanel;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.workbench.DraftSession;
+import org.chancery.engine.ModelCheckService.Result;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.chancery.engine.ScenarioService.Report;
+
+/**
+ * Shows approvers the details behind the evidence: each warning, and the scenario coverage. This takes seconds, so it
+ * runs on request in the background.
+ */
+class EvidenceDetailsPanel extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient WorkbenchContext context;
+    private final transient DraftSession draft;
+    private final NativeButton loadButton;
+    private final Div results = new Div();
+
+    /** @param draft the draft at the proposed revision */
+    EvidenceDetailsPanel(WorkbenchContext context, DraftSession draft) {
+        this.context = context;
+        this.draft = draft;
+        loadButton = new NativeButton(getTranslation("enact.second-look"), click -> load(UI.getCurrent()));
+        loadButton.setId("enactment-second-look");
+        loadButton.addClassName("action");
+        results.getElement().setAttribute("aria-live", "polite");
+        add(new Paragraph(loadButton), results);
+    }
+
+    private void load(UI ui) {
+        loadButton.setEnabled(false);
+        results.removeAll();
+        results.add(new Paragraph(getTranslation("enact.second-look.waiting")));
+        ModelFiles files = draft.files();
+        Thread.ofPlatform().daemon().name("second-look").start(() -> {
+            Runnable render = runChecks(files);
+            try {
+                ui.access(() -> {
+                    loadButton.setEnabled(true);
+                    results.removeAll();
+                    render.run();
+                });
+            } catch (UIDetachedException detached) {
+                return; // the page was closed
+            }
+        });
+    }
+
+    private Runnable runChecks(ModelFiles files) {
+        try {
+            Result result = context.workbench().checks().check(draft.actor(), files);
+            Report report = context.workbench().scenarios().run(draft.actor(), files);
+            return () -> results.add(new ScenarioSummaryPanel(report), new CheckResultList(context, draft, result));
+        } catch (RuntimeException e) {
+            EngineException error = e instanceof EngineException engineError ? engineError : new EngineException.Failed("checks", e);
+            return () -> results.add(context.errors().banner(error, getLocale()));
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package org.chancery.console.release;
+
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import java.util.List;
+import java.util.stream.Stream;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.engine.Actor;
+import org.chancery.engine.ReleaseService.DeniedAttempt;
+
+/** Lists the rejected attempts to change an active model. */
+class RejectedDeploymentsPanel extends Section {
+
+    private static final long serialVersionUID = 1;
+
+    RejectedDeploymentsPanel(WorkbenchContext context, Actor user) {
+        setId("refused-attempts");
+        add(new H2(getTranslation("attempts.title")), ReleaseFormatter.muted(getTranslation("attempts.lead")));
+        List<DeniedAttempt> attempts = context.workbench().releases().deniedAttempts(user);
+        if (attempts.isEmpty()) {
+            add(new Paragraph(getTranslation("attempts.none")));
+            return;
+        }
+        ReleaseFormatter formatter = new ReleaseFormatter(context, getLocale());
+        DataTable rows = new DataTable(
+                getTranslation("attempts.title"),
+                Stream.of("enact.when", "enact.who", "attempts.way", "enact.receipt")
+                        .map(this::getTranslation)
+                        .toList());
+        for (DeniedAttempt attempt : attempts) {
+            rows.addRow(
+                            new Span(context.time().dateTimeWithSeconds(attempt.at(), getLocale())),
+                            new Span(attempt.by()
+                                    .map(person -> context.personName(person, getLocale()))
+                                    .orElse("–")),
+                            new Span(getTranslation("attempts.way." + attempt.entryPoint())),
+                            formatter.receiptLink(attempt.leaf()))
+                    .getElement()
+                    .setAttribute("data-way", attempt.entryPoint().name());
+        }
+        add(rows);
+    }
+}

@@ -1,0 +1,90 @@
+package org.chancery.console.release;
+
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.component.html.UnorderedList;
+import org.chancery.console.workbench.DraftTab;
+import org.chancery.engine.BacktestService;
+import org.chancery.engine.ModelDiffService.Severity;
+import org.chancery.engine.ReleaseService.Evidence;
+
+/** Summarises the evidence for a revision, with links to the full results. */
+class ReleaseEvidenceList extends UnorderedList {
+
+    private static final long serialVersionUID = 1;
+
+    private enum Verdict {
+        GOOD,
+        MIND,
+        BLOCKS
+    }
+
+    private final String draft;
+
+    /** @param hasPredecessor whether an earlier version exists, so that there is a history to backtest */
+    ReleaseEvidenceList(Evidence evidence, boolean hasPredecessor) {
+        this.draft = evidence.revision().draft();
+        addClassName("attached");
+        setId("enactment-evidence");
+        addChecks(evidence);
+        addScenarios(evidence);
+        addChanges(evidence);
+        if (hasPredecessor) {
+            evidence.backtest().ifPresentOrElse(this::addBacktest, () -> addMissingBacktest(evidence));
+        }
+    }
+
+    private void addChecks(Evidence evidence) {
+        Verdict verdict =
+                evidence.errors() > 0 ? Verdict.BLOCKS : evidence.warnings() > 0 ? Verdict.MIND : Verdict.GOOD;
+        addItem(DraftTab.CHECKS, verdict, getTranslation("enact.checks", evidence.errors(), evidence.warnings()));
+    }
+
+    private void addScenarios(Evidence evidence) {
+        int total = evidence.scenarios().size();
+        long failed = evidence.failedScenarios();
+        if (total == 0) {
+            addItem(DraftTab.SCENARIOS, Verdict.MIND, getTranslation("enact.scenarios.none"));
+        } else {
+            Verdict verdict = failed > 0 ? Verdict.BLOCKS : Verdict.GOOD;
+            addItem(DraftTab.SCENARIOS, verdict, getTranslation("enact.scenarios", total - failed, total));
+        }
+    }
+
+    private void addChanges(Evidence evidence) {
+        long breaking = evidence.changes(Severity.BREAKS_RUNNING_CASES);
+        long outcomes = evidence.changes(Severity.CHANGES_OUTCOMES);
+        addItem(
+                DraftTab.CHANGES,
+                breaking + outcomes > 0 ? Verdict.MIND : Verdict.GOOD,
+                getTranslation("enact.changes", breaking, outcomes, evidence.changes(Severity.COSMETIC)));
+    }
+
+    private void addBacktest(BacktestService.Summary run) {
+        addItem(
+                DraftTab.BACKTEST,
+                run.changed() + run.undecided() > 0 ? Verdict.MIND : Verdict.GOOD,
+                getTranslation(
+                        "enact.backtest", run.cases(), run.changed(), run.better(), run.worse(), run.undecided()));
+    }
+
+    private void addMissingBacktest(Evidence evidence) {
+        boolean needed =
+                evidence.changes(Severity.BREAKS_RUNNING_CASES) + evidence.changes(Severity.CHANGES_OUTCOMES) > 0;
+        addItem(
+                DraftTab.BACKTEST,
+                needed ? Verdict.MIND : Verdict.GOOD,
+                getTranslation(needed ? "enact.backtest.missing" : "enact.backtest.needless"));
+    }
+
+    private void addItem(DraftTab tab, Verdict verdict, String text) {
+        Span label = new Span(getTranslation("enact.verdict." + verdict));
+        label.addClassName("attached-verdict");
+        Anchor link = new Anchor(tab.url(draft), getTranslation("workbench.tab." + tab.code()));
+        ListItem item = new ListItem(link, label, new Paragraph(text));
+        item.getElement().setAttribute("data-of", tab.code()).setAttribute("data-verdict", verdict.name());
+        add(item);
+    }
+}

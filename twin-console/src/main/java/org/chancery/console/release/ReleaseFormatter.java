@@ -1,0 +1,84 @@
+package org.chancery.console.release;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Span;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.engine.ReleaseService.Release;
+import org.chancery.engine.ReleaseService.Blocker;
+import org.chancery.engine.ReleaseService.State;
+import org.chancery.engine.ReleaseService.Step;
+import org.chancery.engine.ReleaseService.Terms;
+
+/** Formats releases in the user's language. */
+record ReleaseFormatter(WorkbenchContext context, Locale locale) {
+
+    String state(Release release) {
+        return switch (release.state()) {
+            case APPROVED -> message("enact.state.APPROVED", effectiveDate(release.terms()));
+            case IN_FORCE ->
+                message("enact.state.IN_FORCE", release.version().orElseThrow().version());
+            default -> message("enact.state." + release.state());
+        };
+    }
+
+    /** Formats a step with its actor and time. */
+    String step(Step step) {
+        return message(
+                "enact.did." + step.state(),
+                context.personName(step.by(), locale),
+                context.time().dateTime(step.at(), locale));
+    }
+
+    String reason(Step step) {
+        return step.state() == State.FAILED
+                ? context.errors().text(step.reason(), Map.of(), Map.of(), locale)
+                : message("enact.reason.given", step.reason());
+    }
+
+    String effectiveDate(Terms terms) {
+        return terms.effective().map(this::day).orElseGet(() -> message("enact.effective.now"));
+    }
+
+    String migrationRule(Terms terms) {
+        return terms.cutOver()
+                .map(day -> message("enact.rule.on", day(day)))
+                .orElseGet(() -> message("enact.rule." + terms.rule()));
+    }
+
+    String day(LocalDate day) {
+        return context.time().longDate(day.atStartOfDay(context.time().zone()).toInstant(), locale);
+    }
+
+    String obstacle(Blocker obstacle) {
+        return context.errors().text(obstacle.code(), obstacle.details(), Map.of(), locale);
+    }
+
+    Component receiptLink(Optional<Long> leaf) {
+        return leaf.<Component>map(index -> downloadLink(
+                        "api/receipts/" + index, index + ".receipt", message("enact.receipt.of", String.valueOf(index))))
+                .orElseGet(() -> new Span("–"));
+    }
+
+    static Anchor downloadLink(String url, String file, String text) {
+        Anchor link = new Anchor(url, text);
+        link.getElement().setAttribute("download", file);
+        link.setRouterIgnore(true);
+        return link;
+    }
+
+    static Paragraph muted(String text) {
+        Paragraph muted = new Paragraph(text);
+        muted.addClassName("muted");
+        return muted;
+    }
+
+    private String message(String key, Object... values) {
+        return context.texts().getTranslation(key, locale, values);
+    }
+}

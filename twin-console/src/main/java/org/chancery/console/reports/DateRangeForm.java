@@ -1,0 +1,37 @@
+package org.chancery.console.reports;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import java.time.Instant;
+import java.util.function.Consumer;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.DateTimeFormats;
+
+/** A form for choosing a custom period by its first and last day. */
+class DateRangeForm extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    DateRangeForm(ReportRange initial, DateTimeFormats time, Consumer<ReportRange> onSelect) {
+        addClassName("figure-days");
+        LabelledField first = dateField("first", initial.period().from(), time);
+        LabelledField last = dateField("last", initial.period().until().minusMillis(1), time);
+        Paragraph problem = new Paragraph();
+        problem.getElement().setAttribute("role", "alert");
+        NativeButton show = new NativeButton(
+                getTranslation("figures.days.show"),
+                click -> ReportRange.parseDays(first.value() + ".." + last.value(), time.zone())
+                        .ifPresentOrElse(onSelect, () -> problem.setText(getTranslation("figures.days.wrong"))));
+        show.setId("days-show");
+        show.addClassName("action");
+        add(first, last, show, problem);
+    }
+
+    private LabelledField dateField(String name, Instant at, DateTimeFormats time) {
+        LabelledField field = LabelledField.textInput("day-" + name, getTranslation("figures.days." + name), "");
+        field.inputElement().setAttribute("type", "date");
+        field.setValue(time.toLocalDate(at).toString());
+        return field;
+    }
+}

@@ -1,0 +1,15 @@
+package org.chancery.console.reports;
+
+import com.vaadin.flow.component.html.Span;
+
+/** Shows a percentage with a proportional bar. */
+class PercentageBar extends Span {
+
+    private static final long serialVersionUID = 1;
+
+    PercentageBar(long part, long total) {
+        addClassName("share");
+        getStyle().set("--share", (total == 0 ? 0 : Math.round(100.0 * part / total)) + "%");
+        setText(new StatisticsFormatter(getLocale()).percentage(part, total));
+    }
+}

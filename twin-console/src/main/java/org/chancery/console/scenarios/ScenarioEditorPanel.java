@@ -1,0 +1,130 @@
+package org.chancery.console.scenarios;
+
+import com.vaadin.flow.component.HtmlContainer;
+import com.vaadin.flow.component.html.Code;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.UnorderedList;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.workbench.WorkbenchContext;
+import org.chancery.console.workbench.DraftSession;
+import org.chancery.engine.ScenarioService;
+
+/** Edits one scenario as text, and shows its result and the available phrases. */
+final class ScenarioEditorPanel extends Section {
+
+    private static final long serialVersionUID = 1;
+    private static final int MIN_ROWS = 8;
+    private static final int MAX_ROWS = 20;
+    private static final String VALUES = """
+            key = value
+            key += choice
+            key + name: value; name: value
+            key := {"any": "JSON"}""";
+
+    private final transient WorkbenchContext context;
+    private final transient DraftSession draft;
+    private final String file;
+    private final LabelledField text;
+    private final Div outcome = new Div();
+    private final HtmlContainer help;
+    private transient Optional<ScenarioService.Result> shown = Optional.empty();
+
+    /** @param save called when the field loses focus after a change */
+    ScenarioEditorPanel(WorkbenchContext context, DraftSession draft, String file, Runnable save, Div actions) {
+        this.context = context;
+        this.draft = draft;
+        this.file = file;
+        addClassName("scenario-text");
+        String saved = draft.files().texts().get(file);
+        text = LabelledField.textArea(
+                "scenario-text",
+                getTranslation("scenarios.text"),
+                draft.canEdit() ? getTranslation("scenarios.text.hint") : "");
+        text.setValue(saved);
+        text.inputElement()
+                .setAttribute("rows", String.valueOf(Math.clamp(saved.lines().count() + 1, MIN_ROWS, MAX_ROWS)))
+                .setAttribute("wrap", "off")
+                .setAttribute("readonly", !draft.canEdit())
+                .addEventListener("change", change -> save.run());
+        help = help();
+        add(new H2(ScenarioSummaryPanel.name(file)), outcome, text, actions, help);
+    }
+
+    String file() {
+        return file;
+    }
+
+    /** Returns the text without stripping it, so that line numbers stay correct. */
+    String currentText() {
+        return text.inputElement().getProperty("value", "");
+    }
+
+    /** Strikes out the result of an earlier text, leaving it in place. */
+    void markIfOutdated(Optional<ScenarioService.Result> latest) {
+        outcome.setClassName("scenario-outdated", !latest.equals(shown));
+    }
+
+    void show(Optional<ScenarioService.Result> result) {
+        shown = result;
+        markIfOutdated(result);
+        outcome.removeAll();
+        result.ifPresent(known -> outcome.add(known.failure()
+                .map(this::failureBanner)
+                .orElseGet(() -> new MessageBanner(
+                        MessageBanner.Kind.DONE, getTranslation("scenarios.passed", known.millis() / 1000.0), ""))));
+    }
+
+    private MessageBanner failureBanner(ScenarioService.Failure failure) {
+        MessageBanner banner = new ScenarioFailureBanner(failure, context.errors(), draft.texts(getLocale()));
+        if (failure.line() > 0) {
+            NativeButton go = new NativeButton(
+                    getTranslation("scenarios.go-to-line", failure.line()), click -> selectLine(failure.line()));
+            go.addClassName("link");
+            banner.add(go);
+        }
+        if (failure.reasons().getFirst().code().equals("scenario.not-understood")) {
+            help.getElement().setAttribute("open", true);
+        }
+        return banner;
+    }
+
+    private void selectLine(int line) {
+        text.inputElement().executeJs("""
+                const lines = this.value.split('\\n');
+                const from = lines.slice(0, $0 - 1).reduce((sum, line) => sum + line.length + 1, 0);
+                this.focus();
+                this.setSelectionRange(from, from + (lines[$0 - 1] ?? '').length);
+                this.scrollTop = this.scrollHeight * $0 / lines.length - this.clientHeight / 2;""", line);
+    }
+
+    private HtmlContainer help() {
+        ScenarioService.Phrases phrases =
+                context.workbench().scenarios().phrases(getLocale().getLanguage());
+        HtmlContainer summary = new HtmlContainer("summary");
+        summary.setText(getTranslation("scenarios.help"));
+        HtmlContainer details = new HtmlContainer("details", summary);
+        details.addClassName("scenario-help");
+        details.add(new Paragraph(getTranslation("scenarios.help.about")));
+        details.add(new H3(getTranslation("scenarios.help.acts")), phraseList(phrases.actions()));
+        details.add(new H3(getTranslation("scenarios.help.expectations")), phraseList(phrases.expectations()));
+        details.add(
+                new H3(getTranslation("scenarios.help.values")),
+                phraseList(VALUES.lines().toList()));
+        return details;
+    }
+
+    private static UnorderedList phraseList(List<String> phrases) {
+        UnorderedList list = new UnorderedList();
+        phrases.forEach(phrase -> list.add(new ListItem(new Code(phrase))));
+        return list;
+    }
+}

@@ -1,0 +1,65 @@
+package org.chancery.console.security;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.H1;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.router.Route;
+import jakarta.annotation.security.PermitAll;
+import java.util.List;
+import java.util.Optional;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.DataTable;
+import org.chancery.console.shell.AbstractConsoleView;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LoginService;
+
+/** Shows the current user's sessions, passkeys and recent logins. */
+@Route("account")
+@PermitAll
+public class AccountView extends AbstractConsoleView {
+
+    private static final long serialVersionUID = 1;
+    private static final int RECENT_LIMIT = 10;
+
+    public AccountView(
+            Engine engine,
+            LoginSessionRegistry sessions,
+            PasskeyService passkeys,
+            PasswordReauthenticator reauthenticator,
+            ErrorMessages errors,
+            DateTimeFormats time) {
+        super("account.title");
+        addClassNames("wide", "account");
+        add(new H1(t("account.title")), new ActiveSessionsPanel(sessions, time));
+        add(
+                CurrentUser.get().isFederated()
+                        ? new Section(new H2(t("passkeys.title")), new Paragraph(t("passkeys.at-provider")))
+                        : new PasskeyPanel(passkeys, reauthenticator, errors, time));
+        Section recent = new Section(new H2(t("account.recent")), new Paragraph(t("account.recent.text")));
+        recent.setId("recent");
+        try {
+            recent.add(recentLoginsTable(engine.backOffice().logins(), new LoginAuditCells(this, getLocale(), time)));
+        } catch (EngineException error) {
+            recent.add(errors.banner(error, getLocale()));
+        }
+        add(recent);
+    }
+
+    private Component recentLoginsTable(LoginService logins, LoginAuditCells cells) {
+        Actor me = CurrentUser.actor();
+        List<LoginService.NodeEntry> found = logins.entries(me, Optional.of(me.personId()), false, 0, RECENT_LIMIT);
+        if (found.isEmpty()) {
+            Paragraph none = new Paragraph(t("logins.none"));
+            none.addClassName("muted");
+            return none;
+        }
+        DataTable rows = new DataTable(t("account.recent"), cells.headers());
+        found.forEach(login -> rows.addRow(cells.of(login.entry()).toArray(Component[]::new)));
+        return rows;
+    }
+}

@@ -1,0 +1,93 @@
+package org.chancery.console.security;
+
+import java.util.Collection;
+import java.util.Optional;
+import org.chancery.engine.Actor;
+import org.chancery.engine.LoginService.AuthMethod;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.core.authority.SimpleGrantedAuthority;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.userdetails.UserDetails;
+
+/** The authenticated user of a session or request. */
+public final class CurrentUser implements UserDetails {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient UserAccount account;
+    private final AuthMethod loginMethod;
+    private final transient String idToken;
+
+    /** Creates a user authenticated by password. */
+    CurrentUser(UserAccount account) {
+        this(account, AuthMethod.PASSWORD);
+    }
+
+    CurrentUser(UserAccount account, AuthMethod loginMethod) {
+        this(account, loginMethod, "");
+    }
+
+    /** @param idToken the provider's ID token; stored only in this node's session */
+    CurrentUser(UserAccount account, AuthMethod loginMethod, String idToken) {
+        this.account = account;
+        this.loginMethod = loginMethod;
+        this.idToken = idToken;
+    }
+
+    Optional<String> idToken() {
+        return Optional.of(idToken).filter(token -> !token.isEmpty());
+    }
+
+    AuthMethod loginMethod() {
+        return loginMethod;
+    }
+
+    /** Returns whether the user exists only at an identity provider; see {@link FederatedAccounts}. */
+    boolean isFederated() {
+        return loginMethod == AuthMethod.PROVIDER && FederatedAccounts.isFederated(account);
+    }
+
+    public UserAccount account() {
+        return account;
+    }
+
+    /**
+     * Returns the actor of the current thread's request.
+     *
+     * @throws IllegalStateException if no user is signed in, which means that an entry point lacks a security rule
+     */
+    public static Actor actor() {
+        return get().account.actor();
+    }
+
+    /** @throws IllegalStateException if no user is signed in */
+    public static CurrentUser get() {
+        return find().orElseThrow(() -> new IllegalStateException("no user is signed in"));
+    }
+
+    /** Returns the current user, or empty for an anonymous request. */
+    public static Optional<CurrentUser> find() {
+        Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
+        return authentication != null && authentication.getPrincipal() instanceof CurrentUser user
+                ? Optional.of(user)
+                : Optional.empty();
+    }
+
+    @Override
+    public Collection<? extends GrantedAuthority> getAuthorities() {
+        return account.roles().stream()
+                .map(role -> new SimpleGrantedAuthority("ROLE_" + role))
+                .toList();
+    }
+
+    @Override
+    public String getPassword() {
+        return account.passwordHash();
+    }
+
+    @Override
+    public String getUsername() {
+        return account.username();
+    }
+}

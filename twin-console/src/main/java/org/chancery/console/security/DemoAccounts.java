@@ -1,0 +1,78 @@
+package org.chancery.console.security;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.chancery.engine.Actor.Role;
+import org.springframework.security.crypto.password.PasswordEncoder;
+
+/** The demo users: one founder, a clerk in each department, and the supervisory roles. */
+public final class DemoAccounts {
+
+    /** Publicly known, so it is accepted only under the demo profile, which listens only on loopback. */
+    public static final String PASSWORD = "chancery-demo";
+
+    /** A demo user, as listed on the login page and in the start-up output. */
+    public record DemoUser(String username, String zh, String en, String organisation, Role role, Set<String> groups) {}
+
+    public static final List<DemoUser> ALL = List.of(
+            new DemoUser("founder", "陈思远", "Chen Siyuan", "public", Role.APPLICANT, Set.of()),
+            clerk("registrar", "王敏", "Wang Min", "amr"),
+            clerk("registrar2", "李明", "Li Ming", "amr"),
+            new DemoUser("supervisor", "张华", "Zhang Hua", "amr", Role.SUPERVISOR, Set.of("amr")),
+            clerk("seal", "赵强", "Zhao Qiang", "seal"),
+            clerk("tax", "刘洋", "Liu Yang", "tax"),
+            clerk("social", "孙丽", "Sun Li", "hrss"),
+            clerk("medical", "周杰", "Zhou Jie", "nhsa"),
+            clerk("fund", "吴霞", "Wu Xia", "hpf"),
+            clerk("bank", "郑涛", "Zheng Tao", "bank"),
+            new DemoUser("hotline", "许诺", "Xu Nuo", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
+            new DemoUser("hotline2", "韩雪", "Han Xue", "hotline", Role.CLERK, Set.of("hotline", "hotline-review")),
+            new DemoUser("analyst", "林青", "Lin Qing", "office", Role.ANALYST, Set.of()),
+            new DemoUser("analyst2", "方圆", "Fang Yuan", "office", Role.ANALYST, Set.of()),
+            new DemoUser("operator", "马骏", "Ma Jun", "office", Role.PROCESS_OPERATOR, Set.of()),
+            new DemoUser("city", "宋岩", "Song Yan", "city", Role.CITY_OPERATOR, Set.of("city")),
+            new DemoUser("city2", "叶澜", "Ye Lan", "city", Role.CITY_OPERATOR, Set.of("city")),
+            clerk("environment", "曹清", "Cao Qing", "ecology"),
+            clerk("inspector", "邓峰", "Deng Feng", "facilities"),
+            new DemoUser("auditor", "何静", "He Jing", "audit", Role.AUDITOR, Set.of()),
+            new DemoUser("officer", "沈宁", "Shen Ning", "office", Role.DATA_OFFICER, Set.of()),
+            new DemoUser("officer2", "罗岚", "Luo Lan", "office", Role.DATA_OFFICER, Set.of()),
+            new DemoUser("admin", "高远", "Gao Yuan", "office", Role.ADMINISTRATOR, Set.of()),
+            new DemoUser("admin2", "唐悦", "Tang Yue", "office", Role.ADMINISTRATOR, Set.of()));
+
+    private static final Set<Role> ALSO_CLERKS = Set.of(Role.SUPERVISOR, Role.CITY_OPERATOR);
+
+    private DemoAccounts() {}
+
+    private static DemoUser clerk(String username, String zh, String en, String department) {
+        return new DemoUser(username, zh, en, department, Role.CLERK, Set.of(department));
+    }
+
+    /** Creates the missing accounts. Existing ones retain their pseudonym, and therefore their cases. */
+    public static void createMissing(AccountStore accounts, PasswordEncoder encoder) {
+        List<UserAccount> created = new ArrayList<>();
+        for (DemoUser demo : ALL) {
+            if (accounts.findByUsername(demo.username()).isEmpty()) {
+                // Share one hash: separate salts would take seconds and cannot protect a public password.
+                String hash = created.isEmpty()
+                        ? encoder.encode(PASSWORD)
+                        : created.getFirst().passwordHash();
+                created.add(new UserAccount(
+                        demo.username(),
+                        hash,
+                        "p-" + UUID.randomUUID(),
+                        Map.of("zh", demo.zh(), "en", demo.en()),
+                        demo.organisation(),
+                        ALSO_CLERKS.contains(demo.role()) ? Set.of(demo.role(), Role.CLERK) : Set.of(demo.role()),
+                        demo.groups(),
+                        true));
+            }
+        }
+        if (!created.isEmpty()) {
+            accounts.put(created);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package org.chancery.console.security;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.chancery.engine.CityServices;
+
+/**
+ * Resolves the pseudonyms in the engine and the ledger to display names. After an erasure, the account remains until
+ * the operator removes it, but its name is no longer displayed.
+ */
+public final class DisplayNameResolver {
+
+    private final AccountStore accounts;
+    private final Predicate<String> erased;
+
+    /** @param erased tests whether the subject key for a person id was destroyed */
+    public DisplayNameResolver(AccountStore accounts, Predicate<String> erased) {
+        this.accounts = accounts;
+        this.erased = erased;
+    }
+
+    /** Returns the person's name, unless the person is unknown or erased. */
+    public Optional<String> name(String personId, Locale locale) {
+        return accounts.findByPersonId(personId)
+                .filter(account -> !erased.test(personId))
+                .flatMap(account -> name(account, locale));
+    }
+
+    /** Returns the message key to display when there is no name. */
+    public String placeholderKey(String personId) {
+        if (personId.equals(CityServices.TWIN.personId())) {
+            return "person.twin";
+        }
+        return erased.test(personId) ? "person.erased" : "person.unnamed";
+    }
+
+    /** Returns the candidate groups that have at least one account. */
+    public Set<String> departments() {
+        return accounts.all().stream()
+                .flatMap(account -> account.groups().stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    public static Optional<String> name(UserAccount account, Locale locale) {
+        String name = account.names().get(locale.getLanguage());
+        return Optional.ofNullable(name)
+                .or(() -> account.names().values().stream().findFirst());
+    }
+}

@@ -1,0 +1,134 @@
+package org.chancery.console.security;
+
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.chancery.console.security.LoginProperties.Grant;
+import org.chancery.engine.Actor.Role;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Creates accounts from an identity provider's claims. These accounts have no password and are not in the accounts
+ * file. The pseudonym depends only on issuer and subject (OpenID Connect Core §5.7), so it is the same on all nodes,
+ * and a user name chosen at the provider cannot select a local account.
+ */
+final class FederatedAccounts {
+
+    private static final JsonMapper JSON = JsonMapper.builder().build();
+
+    /** Limited because the whole account is stored in a cookie. */
+    private static final int MAX_NAME_LENGTH = 80;
+
+    private static final String STAMP_PREFIX = "provider ";
+
+    private final LoginProperties.Provider provider;
+
+    /** Used in place of the password hash, so that logins end when the provider settings change. */
+    private final String settingsStamp;
+
+    FederatedAccounts(LoginProperties.Provider provider) {
+        this.provider = provider;
+        Stream<String> grants = provider.grants().stream()
+                .map(grant -> List.of(
+                                grant.when(),
+                                new TreeSet<>(grant.roles()),
+                                grant.organisation(),
+                                new TreeSet<>(grant.groups()))
+                        .toString());
+        this.settingsStamp = STAMP_PREFIX
+                + TextFingerprint.of(Stream.concat(Stream.of(provider.issuer(), provider.clientId()), grants.sorted())
+                        .collect(Collectors.joining("\n")));
+    }
+
+    String pseudonym(String subject) {
+        ByteBuffer hash = ByteBuffer.wrap(TextFingerprint.bytes(provider.issuer() + "\n" + subject));
+        return "p-" + new UUID(hash.getLong(), hash.getLong());
+    }
+
+    /**
+     * @param claims the claims of a verified ID token
+     * @return empty unless the grants yield a role and exactly one organisation
+     */
+    Optional<UserAccount> toAccount(String subject, Map<String, Object> claims) {
+        Set<String> authorities = authorities(claims);
+        List<Grant> matching = matchingGrants(authorities).isEmpty() ? matchingGrants(Set.of(Grant.OTHERWISE)) : matchingGrants(authorities);
+        Set<Role> roles = matching.stream().flatMap(grant -> grant.roles().stream()).collect(Collectors.toSet());
+        Set<String> groups =
+                matching.stream().flatMap(grant -> grant.groups().stream()).collect(Collectors.toSet());
+        List<String> organisations = matching.stream()
+                .map(Grant::organisation)
+                .filter(code -> !code.isEmpty())
+                .distinct()
+                .toList();
+        if (roles.isEmpty() || organisations.size() != 1) {
+            return Optional.empty();
+        }
+        String person = pseudonym(subject);
+        return Optional.of(
+                new UserAccount(person, settingsStamp, person, names(claims), organisations.getFirst(), roles, groups, false));
+    }
+
+    private List<Grant> matchingGrants(Set<String> authorities) {
+        return provider.grants().stream()
+                .filter(grant -> authorities.contains(grant.when()))
+                .toList();
+    }
+
+    /** Reads roles and groups in Keycloak's format. Roles of other clients in the realm are ignored. */
+    private Set<String> authorities(Map<String, Object> claims) {
+        return Stream.of(
+                        claimValues("realm:", claims, "realm_access", "roles"),
+                        claimValues("client:", claims, "resource_access", provider.clientId(), "roles"),
+                        claimValues("group:", claims, "groups"))
+                .flatMap(each -> each)
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<String> claimValues(String prefix, Map<String, Object> claims, String... path) {
+        Object found = claims;
+        for (String member : path) {
+            found = found instanceof Map<?, ?> members ? members.get(member) : null;
+        }
+        return found instanceof Collection<?> values ? values.stream().map(value -> prefix + value) : Stream.empty();
+    }
+
+    private static Map<String, String> names(Map<String, Object> claims) {
+        return Stream.of("name", "preferred_username")
+                .map(claims::get)
+                .filter(name -> name instanceof String text && !text.isBlank())
+                .map(name -> name.toString()
+                        .strip()
+                        .codePoints()
+                        .limit(MAX_NAME_LENGTH)
+                        .mapToObj(Character::toString)
+                        .collect(Collectors.joining()))
+                .findFirst()
+                .map(name -> Map.of("und", name))
+                .orElse(Map.of());
+    }
+
+    static boolean isFederated(UserAccount account) {
+        return account.passwordHash().startsWith(STAMP_PREFIX);
+    }
+
+    /** Returns whether the account was created under the current provider settings. */
+    boolean isCurrent(UserAccount account) {
+        return provider.isConfigured() && account.passwordHash().equals(settingsStamp);
+    }
+
+    /** Serialises the account as one line of JSON. */
+    static String toJson(UserAccount account) {
+        return JSON.writeValueAsString(account);
+    }
+
+    static UserAccount fromJson(String json) {
+        return JSON.readValue(json, UserAccount.class);
+    }
+}

@@ -1,0 +1,115 @@
+package org.chancery.console.security;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LoginService;
+import org.chancery.engine.BackOfficeServices;
+import org.chancery.ledger.Ledger;
+import org.chancery.ledger.LedgerStatus;
+import org.chancery.ledger.ClusterMessaging;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+
+/** Beans shared by all login methods. */
+@Configuration(proxyBeanMethods = false)
+class LoginConfiguration {
+
+    @Bean
+    PeerBroadcaster otherNodes(Engine engine) {
+        Ledger ledger = engine.ledger();
+        return new PeerBroadcaster(
+                ledger.messaging(),
+                () -> ledger.status().peers().stream()
+                        .map(LedgerStatus.Peer::id)
+                        .toList());
+    }
+
+    @Bean
+    LoginAuditBuffer loginJournal(Engine engine, AccountStore accounts, Clock clock) {
+        LoginService logins = engine.backOffice().logins();
+        String node = engine.ledger().messaging().map(ClusterMessaging::self).orElse("engine-1");
+        LoginAuditBuffer journal = new LoginAuditBuffer(report -> record(report, engine.backOffice()), node, clock);
+        accounts.setFederatedLookup(
+                person -> journal.findFederatedAccount(person).or(() -> findFederatedAccount(logins, person)).map(FederatedAccounts::fromJson));
+        return journal;
+    }
+
+    /** Also enrols federated users as staff, as they are not in the accounts file. Both commands are idempotent. */
+    private static void record(LoginService.Report report, BackOfficeServices backOffice) {
+        backOffice.logins().record(report);
+        if (!report.federatedAccounts().isEmpty()) {
+            backOffice
+                    .organisation()
+                    .enrol(report.federatedAccounts().stream()
+                            .map(federated -> FederatedAccounts.fromJson(federated.account()).actor())
+                            .toList());
+        }
+    }
+
+    /** Ignores errors, so that no view fails because a name is unavailable. */
+    private static Optional<String> findFederatedAccount(LoginService logins, String person) {
+        try {
+            return logins.findFederatedAccount(person);
+        } catch (EngineException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    @Bean
+    LoginTicketService loginTickets(
+            Engine engine,
+            PeerBroadcaster others,
+            AccountStore accounts,
+            LoginProperties settings,
+            Clock clock,
+            Environment environment,
+            @Value("${server.servlet.session.timeout}") Duration idle) {
+        LoginService logins = engine.backOffice().logins();
+        return new LoginTicketService(
+                engine.ledger().cipher(),
+                accounts,
+                new FederatedAccounts(settings.provider()),
+                new LoginRevocationList(others, ticket -> hasEnded(logins, ticket), clock, idle),
+                clock,
+                new LoginTicketService.Limits(idle, settings.longest()),
+                environment.acceptsProfiles(Profiles.of("demo")));
+    }
+
+    /** Without its database, a node relies on revocations from its peers. It then serves only an error page. */
+    private static boolean hasEnded(LoginService logins, LoginTicket ticket) {
+        try {
+            return logins.hasEnded(ticket.login().toString())
+                    || ticket.passkey()
+                            .filter(id -> logins.findPasskey(id).isEmpty())
+                            .isPresent();
+        } catch (EngineException unreadable) {
+            return false;
+        }
+    }
+
+    @Bean
+    LoginSessionRegistry openLogins(LoginTicketService tickets, PeerBroadcaster others, LoginAuditBuffer journal, LoginProperties settings) {
+        return new LoginSessionRegistry(tickets, others, journal, settings.atOnce());
+    }
+
+    @Bean
+    LoginMaintenanceScheduler loginRounds(LoginAuditBuffer journal, LoginSessionRegistry open, LoginProperties settings) {
+        return new LoginMaintenanceScheduler(journal, open, settings.recordEach());
+    }
+
+    @Bean
+    FailedLoginRecorder failedLogins(AccountStore accounts, LoginAuditBuffer journal) {
+        return new FailedLoginRecorder(accounts, journal);
+    }
+
+    @Bean
+    PasskeyService passkeys(Engine engine, AccountStore accounts, LoginTicketService tickets, LoginSessionRegistry open, Clock clock) {
+        return new PasskeyService(engine.backOffice().logins(), accounts, tickets, open, clock);
+    }
+}

@@ -1,0 +1,185 @@
+package org.chancery.console.security;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.chancery.engine.LoginService.Outcome;
+import org.chancery.engine.LoginService.AuthMethod;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.oauth2.client.authentication.OAuth2LoginAuthenticationToken;
+import org.springframework.security.oauth2.client.web.DefaultOAuth2AuthorizationRequestResolver;
+import org.springframework.security.oauth2.client.web.HttpSessionOAuth2AuthorizationRequestRepository;
+import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationExchange;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationRequest;
+import org.springframework.security.oauth2.core.endpoint.OAuth2AuthorizationResponse;
+import org.springframework.security.oauth2.core.oidc.user.OidcUser;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/** Implements the OpenID Connect authorisation code flow with state, nonce and PKCE (RFC 7636). */
+final class OidcLoginFilter extends OncePerRequestFilter {
+
+    static final String LOGIN_PATH = "/login/provider";
+    static final String CALLBACK_PATH = "/login/provider/back";
+
+    /** Token times are in whole seconds, and a provider may run on several machines. */
+    static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(3);
+
+    /** Maximum time between authentication and token issue, for example for a consent screen. */
+    private static final Duration MAX_AUTH_AGE = Duration.ofMinutes(5);
+
+    private static final String REQUESTED_AT = "asked-at";
+    private static final Logger LOG = LoggerFactory.getLogger(OidcLoginFilter.class);
+
+    private final OidcProviderClient provider;
+    private final AuthenticationManager authenticator;
+    private final DefaultOAuth2AuthorizationRequestResolver requestResolver;
+    private final HttpSessionOAuth2AuthorizationRequestRepository requestRepository =
+            new HttpSessionOAuth2AuthorizationRequestRepository();
+    private final FederatedIdentityResolver identities;
+    private final LoginTicketFilter ticketFilter;
+    private final LoginAuditBuffer journal;
+    private final Clock clock;
+    private final boolean singleSignOn;
+
+    /** Prevents an unresponsive provider from blocking all 200 container threads. */
+    private final Semaphore permits = new Semaphore(32);
+
+    OidcLoginFilter(
+            LoginProperties.Provider settings,
+            FederatedIdentityResolver identities,
+            LoginTicketFilter ticketFilter,
+            LoginAuditBuffer journal,
+            Clock clock) {
+        this.provider = new OidcProviderClient(settings);
+        this.authenticator = provider.codeAuthenticator();
+        this.identities = identities;
+        this.ticketFilter = ticketFilter;
+        this.journal = journal;
+        this.clock = clock;
+        this.singleSignOn = settings.singleSignOn();
+        this.requestResolver = new DefaultOAuth2AuthorizationRequestResolver(name -> provider.registration(), LOGIN_PATH);
+        if (!singleSignOn) {
+            requestResolver.setAuthorizationRequestCustomizer(this::forceReauthentication);
+        }
+    }
+
+    /** Returns the logout handler for the same provider. */
+    OidcLogoutHandler logoutHandler() {
+        return new OidcLogoutHandler(provider);
+    }
+
+    /** With {@code max_age}, the token must include the authentication time (Core §3.1.2.1). */
+    private void forceReauthentication(OAuth2AuthorizationRequest.Builder authRequest) {
+        authRequest.additionalParameters(Map.of("prompt", "login", "max_age", "0"));
+        authRequest.attributes(Map.of(REQUESTED_AT, clock.instant()));
+    }
+
+    /**
+     * Verifies reauthentication, since the user can remove that parameter from the URL. Compares durations, so the
+     * provider's clock may differ from ours.
+     */
+    private boolean wasReauthenticated(OidcUser user, OAuth2AuthorizationRequest authRequest) {
+        if (user.getAuthenticatedAt() == null) {
+            return false;
+        }
+        Instant sent = authRequest.getAttribute(REQUESTED_AT);
+        Duration age = Duration.between(user.getAuthenticatedAt(), user.getIssuedAt());
+        return age.compareTo(MAX_AUTH_AGE) <= 0
+                && !sent.plus(age).minus(CLOCK_TOLERANCE).isAfter(clock.instant());
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        String path = request.getRequestURI().substring(request.getContextPath().length());
+        if (!path.equals(LOGIN_PATH) && !path.equals(CALLBACK_PATH)) {
+            chain.doFilter(request, response);
+            return;
+        }
+        if (!permits.tryAcquire()) {
+            LoginView.redirectWithError(LoginView.LoginError.PROVIDER_AWAY, request, response);
+            return;
+        }
+        try {
+            if (path.equals(LOGIN_PATH)) {
+                redirectToProvider(request, response);
+            } else {
+                handleCallback(request, response);
+            }
+        } finally {
+            permits.release();
+        }
+    }
+
+    private void redirectToProvider(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        try {
+            OAuth2AuthorizationRequest authRequest = requestResolver.resolve(request, OidcProviderClient.NAME);
+            requestRepository.saveAuthorizationRequest(authRequest, request, response);
+            response.sendRedirect(authRequest.getAuthorizationRequestUri());
+        } catch (OidcProviderClient.UnavailableException unavailable) {
+            LOG.warn("The identity provider cannot be used: {}", unavailable.getMessage());
+            LoginView.redirectWithError(LoginView.LoginError.PROVIDER_AWAY, request, response);
+        }
+    }
+
+    private void handleCallback(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Optional<OidcUser> authenticated = authenticate(request, response);
+        Optional<UserAccount> account = authenticated.flatMap(user -> identities.resolve(user.getSubject(), user.getClaims()));
+        if (account.isPresent()) {
+            String token = authenticated.get().getIdToken().getTokenValue();
+            ticketFilter.loginAndRedirect(new CurrentUser(account.get(), AuthMethod.PROVIDER, token), Optional.empty(), request, response);
+            return;
+        }
+        String person = authenticated.map(user -> identities.federatedAccounts().pseudonym(user.getSubject()))
+                .orElse("");
+        journal.recordFailure(AuthMethod.PROVIDER, Outcome.REFUSED, person, ClientNetwork.of(request));
+        LoginView.redirectWithError(
+                authenticated.map(user -> identities.rejectionReason(user.getSubject(), user.getClaims()))
+                        .orElse(LoginView.LoginError.PROVIDER_REFUSED),
+                request,
+                response);
+    }
+
+    /** Returns empty unless this browser started the flow, has not completed it before, and has a valid code. */
+    private Optional<OidcUser> authenticate(HttpServletRequest request, HttpServletResponse response) {
+        OAuth2AuthorizationRequest authRequest = requestRepository.removeAuthorizationRequest(request, response);
+        String code = Objects.toString(request.getParameter("code"), "");
+        if (authRequest == null || code.isBlank()) {
+            return Optional.empty();
+        }
+        OAuth2AuthorizationResponse authResponse = OAuth2AuthorizationResponse.success(code)
+                .state(request.getParameter("state"))
+                .redirectUri(authRequest.getRedirectUri())
+                .build();
+        try {
+            OidcUser user = (OidcUser) authenticator.authenticate(new OAuth2LoginAuthenticationToken(
+                            provider.registration(), new OAuth2AuthorizationExchange(authRequest, authResponse)))
+                    .getPrincipal();
+            if (singleSignOn || wasReauthenticated(user, authRequest)) {
+                return Optional.of(user);
+            }
+            LOG.warn("Rejected an authorisation code from the identity provider: auth_time is missing or too old");
+            return Optional.empty();
+        } catch (AuthenticationException rejected) {
+            // the exception message may contain claims
+            String reason = rejected instanceof OAuth2AuthenticationException oauthError
+                    ? oauthError.getError().getErrorCode()
+                    : rejected.getClass().getSimpleName();
+            LOG.warn("Rejected an authorisation code from the identity provider: {}", reason);
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,163 @@
+package org.chancery.console.security;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.H2;
+import com.vaadin.flow.component.html.H3;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.Section;
+import com.vaadin.flow.component.html.Span;
+import com.vaadin.flow.server.VaadinServletRequest;
+import java.util.List;
+import java.util.function.Supplier;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.console.shell.MessageBanner;
+import org.chancery.console.shell.DateTimeFormats;
+import org.chancery.console.shell.ErrorMessages;
+import org.chancery.console.shell.DataTable;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.LoginService;
+import org.chancery.engine.LoginService.Passkey;
+
+/**
+ * Manages the user's passkeys. Adding one requires the password, so that an unlocked screen is not enough to gain
+ * lasting access.
+ */
+class PasskeyPanel extends Section {
+
+    /** Loads the client-side script. */
+    static final String SCRIPT = "import(new URL('console/passkeys.js', document.baseURI))";
+
+    private static final long serialVersionUID = 1;
+
+    private final transient PasskeyService passkeys;
+    private final transient PasswordReauthenticator reauthenticator;
+    private final transient ErrorMessages errors;
+    private final transient DateTimeFormats time;
+    private final transient UserAccount account = CurrentUser.get().account();
+    private final Div feedback = new Div();
+    private final Div list = new Div();
+    private final LabelledField name;
+    private final LabelledField password;
+
+    PasskeyPanel(PasskeyService passkeys, PasswordReauthenticator reauthenticator, ErrorMessages errors, DateTimeFormats time) {
+        this.passkeys = passkeys;
+        this.reauthenticator = reauthenticator;
+        this.errors = errors;
+        this.time = time;
+        setId("passkeys");
+        name = LabelledField.textInput("passkey-name", getTranslation("passkeys.name"), getTranslation("passkeys.name.hint"));
+        password = LabelledField.password("passkey-password", getTranslation("passkeys.password"));
+        NativeButton add = new NativeButton(getTranslation("passkeys.add"), click -> startRegistration());
+        add.addClassNames("action", "primary");
+        feedback.getElement().setAttribute("tabindex", "-1");
+        add(new H2(getTranslation("passkeys.title")), new Paragraph(getTranslation("passkeys.text")), feedback, list);
+        add(new H3(getTranslation("passkeys.new")), name, password, add);
+        refresh();
+    }
+
+    private void refresh() {
+        list.removeAll();
+        try {
+            List<Passkey> registered = passkeys.findByAccount(account);
+            Paragraph none = new Paragraph(getTranslation("passkeys.none"));
+            none.addClassName("muted");
+            list.add(registered.isEmpty() ? none : table(registered));
+        } catch (EngineException error) {
+            list.add(errors.banner(error, getLocale()));
+        }
+    }
+
+    private DataTable table(List<Passkey> registered) {
+        DataTable rows = new DataTable(
+                getTranslation("passkeys.title"),
+                List.of(
+                        getTranslation("passkeys.name"),
+                        getTranslation("passkeys.added"),
+                        getTranslation("passkeys.used"),
+                        getTranslation("sessions.which")));
+        for (Passkey passkey : registered) {
+            NativeButton remove = new NativeButton(getTranslation("passkeys.remove"), click -> remove(passkey));
+            remove.addClassName("action");
+            remove.setAriaLabel(getTranslation("passkeys.remove.named", passkey.name()));
+            String used = passkey.lastUse()
+                    .map(use -> time.dateTime(use.at(), getLocale()))
+                    .orElseGet(() -> getTranslation("passkeys.never"));
+            rows.addRow(
+                    new Span(passkey.name()),
+                    new Span(time.dateTime(passkey.added(), getLocale())),
+                    new Span(passkeys.isValid(passkey, account) ? used : getTranslation("passkeys.void")),
+                    remove);
+        }
+        return rows;
+    }
+
+    /** Validates the name first, so that the device does not create a key that is never used. */
+    private void startRegistration() {
+        String passkeyName = name.value();
+        String enteredPassword = password.value();
+        password.clear();
+        feedback.removeAll();
+        if (passkeyName.isEmpty() || passkeyName.length() > LoginService.MAX_NAME_LENGTH) {
+            showBanner(errorBanner(getTranslation("passkeys.name.wrong", LoginService.MAX_NAME_LENGTH)));
+        } else if (!reauthenticator.verify(enteredPassword)) {
+            showBanner(errorBanner(getTranslation("passkeys.password.wrong")));
+        } else {
+            try {
+                requestCredential(passkeyName);
+            } catch (EngineException error) {
+                showBanner(errors.banner(error, getLocale()));
+            }
+        }
+    }
+
+    private void requestCredential(String passkeyName) {
+        PasskeyChallenge challenge = passkeys.newChallenge(VaadinServletRequest.getCurrent());
+        String displayName = DisplayNameResolver.name(account, getLocale()).orElse(account.username());
+        String options = passkeys.creationOptions(challenge, account, getTranslation("product.name"), displayName);
+        getElement()
+                .executeJs("return " + SCRIPT + ".then((passkeys) => passkeys.create($0))", options)
+                .then(
+                        String.class,
+                        response -> execute(() -> completeRegistration(passkeyName, challenge, response)),
+                        failure -> showBanner(errorBanner(getTranslation(
+                                failure.contains("InvalidStateError") ? "passkeys.has-one" : "passkeys.not-made"))));
+    }
+
+    private MessageBanner completeRegistration(String passkeyName, PasskeyChallenge challenge, String response) {
+        if (!passkeys.register(account, passkeyName, challenge, response)) {
+            return errorBanner(getTranslation("passkeys.not-accepted"));
+        }
+        name.clear();
+        return new MessageBanner(MessageBanner.Kind.DONE, getTranslation("passkeys.done"), getTranslation("passkeys.done.text"));
+    }
+
+    private void remove(Passkey passkey) {
+        execute(() -> {
+            if (passkeys.remove(account, passkey).stream().anyMatch(ActiveSessionsPanel::isCurrent)) {
+                getUI().ifPresent(ui -> ui.getPage().reload()); // redirects to the login page
+            }
+            return new MessageBanner(
+                    MessageBanner.Kind.DONE, getTranslation("passkeys.removed"), getTranslation("passkeys.removed.text"));
+        });
+    }
+
+    private void execute(Supplier<MessageBanner> action) {
+        try {
+            showBanner(action.get());
+        } catch (EngineException error) {
+            showBanner(errors.banner(error, getLocale()));
+        }
+        refresh();
+    }
+
+    private MessageBanner errorBanner(String text) {
+        return new MessageBanner(MessageBanner.Kind.PROBLEM, getTranslation("passkeys.not-added"), text);
+    }
+
+    private void showBanner(MessageBanner banner) {
+        feedback.removeAll();
+        feedback.add(banner);
+        feedback.getElement().callJsFunction("focus");
+    }
+}

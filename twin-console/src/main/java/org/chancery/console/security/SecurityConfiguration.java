@@ -1,0 +1,241 @@
+package org.chancery.console.security;
+
+import com.vaadin.flow.spring.security.VaadinSecurityConfigurer;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.chancery.console.shell.MessageBundles;
+import org.chancery.engine.Engine;
+import org.chancery.engine.LoginService.AuthMethod;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.Profiles;
+import org.springframework.http.HttpMethod;
+import org.springframework.security.authentication.AuthenticationManager;
+import org.springframework.security.authentication.ProviderManager;
+import org.springframework.security.config.ObjectPostProcessor;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
+import org.springframework.security.config.annotation.web.configurers.AuthorizeHttpRequestsConfigurer;
+import org.springframework.security.config.annotation.web.configurers.HeadersConfigurer;
+import org.springframework.security.config.annotation.web.configurers.SessionManagementConfigurer;
+import org.springframework.security.config.http.SessionCreationPolicy;
+import org.springframework.security.core.AuthenticationException;
+import org.springframework.security.crypto.argon2.Argon2PasswordEncoder;
+import org.springframework.security.crypto.password.PasswordEncoder;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
+import org.springframework.security.web.authentication.session.ChangeSessionIdAuthenticationStrategy;
+import org.springframework.security.web.authentication.session.SessionAuthenticationException;
+import org.springframework.security.web.authentication.session.SessionAuthenticationStrategy;
+import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
+import org.springframework.security.web.csrf.CsrfFilter;
+import org.springframework.security.web.header.HeaderWriterFilter;
+import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWriter.ReferrerPolicy;
+
+/** Defines one filter chain each for API clients, anonymous clients and console users. */
+@Configuration(proxyBeanMethods = false)
+public class SecurityConfiguration {
+
+    /** API paths that need no authentication. */
+    public static final List<String> PUBLIC_API_PATHS = List.of(
+            "/api/openapi.json",
+            "/api/ledger/status",
+            "/api/ledger/lawfulness",
+            "/api/services/*/in-force",
+            "/api/receipts/*",
+            "/api/receipts/*/later");
+
+    /** Allows no external sources. Vaadin bootstraps its client with inline code. */
+    private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; script-src 'self' 'unsafe-inline' 'unsafe-eval';"
+            + " style-src 'self' 'unsafe-inline'; img-src 'self' data:; font-src 'self' data:; connect-src 'self';"
+            + " object-src 'none'; base-uri 'self'; form-action 'self'; frame-ancestors 'none'";
+
+    /** Maximum wait after a failover for the new node to catch up with what the user has seen. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
+
+    @Bean
+    PasswordEncoder passwordEncoder() {
+        return Argon2PasswordEncoder.defaultsForSpringSecurity_v5_8();
+    }
+
+    @Bean
+    LoginThrottle loginThrottle(Clock clock) {
+        return new LoginThrottle(clock);
+    }
+
+    @Bean
+    AuthenticationManager authenticationManager(
+            AccountStore accounts, PasswordEncoder encoder, LoginThrottle throttle, Environment environment) {
+        boolean demo = environment.acceptsProfiles(Profiles.of("demo"));
+        return new ProviderManager(new PasswordAuthenticationProvider(accounts, encoder, throttle, demo));
+    }
+
+    /**
+     * Stateless HTTP Basic for workers and tools. Browsers resend such credentials automatically, so cross-site
+     * requests are rejected first.
+     */
+    @Bean
+    @Order(1)
+    SecurityFilterChain machineAccess(HttpSecurity http, MessageBundles texts, FailedLoginRecorder failed, LoginAuditBuffer journal)
+            throws Exception {
+        ApiAuthenticationEntryPoint entryPoint = new ApiAuthenticationEntryPoint(texts);
+        return http.securityMatcher("/engine-rest/**", "/api/**", "/sparql/**", "/ngsi-ld/**")
+                .authorizeHttpRequests(rules -> rules.requestMatchers(PUBLIC_API_PATHS.toArray(String[]::new))
+                        .permitAll()
+                        .requestMatchers(HttpMethod.GET, "/ngsi-ld/v1/jsonldContexts/{name:core|city}")
+                        .permitAll()
+                        .anyRequest()
+                        .authenticated())
+                .httpBasic(basic -> basic.authenticationEntryPoint((request, response, reason) -> {
+                    failed.record(AuthMethod.PROGRAM, reason, request);
+                    entryPoint.commence(request, response, reason);
+                }))
+                .addFilterAfter(apiAuditFilter(journal), BasicAuthenticationFilter.class)
+                .headers(SecurityConfiguration::configureHsts)
+                .csrf(AbstractHttpConfigurer::disable)
+                .addFilterBefore(new CrossSiteRequestFilter(texts), BasicAuthenticationFilter.class)
+                .sessionManagement(SecurityConfiguration::configureStateless)
+                .build();
+    }
+
+    private static Filter apiAuditFilter(LoginAuditBuffer journal) {
+        return (request, response, chain) -> {
+            CurrentUser.find()
+                    .ifPresent(caller ->
+                            journal.recordApiCall(caller.account().personId(), ClientNetwork.of(request.getRemoteAddr())));
+            chain.doFilter(request, response);
+        };
+    }
+
+    /** Public resources for verifying the log. */
+    @Bean
+    @Order(2)
+    SecurityFilterChain publicAccess(HttpSecurity http) throws Exception {
+        return http.securityMatcher(
+                        "/checkpoint",
+                        "/log.vkey",
+                        "/log.keys",
+                        "/log.policy",
+                        "/officers.vkey",
+                        "/tile/**",
+                        "/ledgers/**",
+                        "/judges.vkey",
+                        "/sealing.policy",
+                        "/lawfulness/*",
+                        "/models/{sha256:[A-Za-z0-9_-]{43}}",
+                        "/console/**")
+                .authorizeHttpRequests(rules -> rules.anyRequest().permitAll())
+                .headers(SecurityConfiguration::configureHsts)
+                .csrf(AbstractHttpConfigurer::disable)
+                .sessionManagement(SecurityConfiguration::configureStateless)
+                .build();
+    }
+
+    /**
+     * Console access: form, passkey or identity provider login that survives node failure, with session fixation
+     * protection, CSRF tokens and roles on each view.
+     */
+    @Bean
+    @Order(3)
+    SecurityFilterChain personalAccess(
+            HttpSecurity http,
+            LoginProperties settings,
+            LoginTicketService tickets,
+            LoginSessionRegistry open,
+            PasskeyService passkeys,
+            FailedLoginRecorder failed,
+            Engine engine,
+            Clock clock)
+            throws Exception {
+        LoginAuditBuffer journal = failed.journal();
+        // not a bean, or Spring would apply the filter to every request
+        LoginTicketFilter ticketFilter = new LoginTicketFilter(tickets, open, journal, () -> engine.catchUp(CATCH_UP_TIMEOUT));
+        Optional<OidcLoginFilter> provider = Optional.of(settings.provider())
+                .filter(LoginProperties.Provider::isConfigured)
+                .map(set -> new OidcLoginFilter(set, tickets.identities(), ticketFilter, journal, clock));
+        provider.ifPresent(door -> http.addFilterBefore(door, CsrfFilter.class));
+        return http.addFilterBefore(ticketFilter, AnonymousAuthenticationFilter.class)
+                .addFilterBefore(new PasskeyLoginFilter(passkeys, ticketFilter, journal), CsrfFilter.class)
+                .authorizeHttpRequests(
+                        rules -> rules.requestMatchers("/receipts/**").authenticated())
+                .with(VaadinSecurityConfigurer.vaadin(), console -> {
+                    console.loginView(LoginView.class)
+                            .addLogoutHandler(ticketFilter)
+                            .anyRequest(AuthorizeHttpRequestsConfigurer.AuthorizedUrl::authenticated);
+                    provider.map(OidcLoginFilter::logoutHandler).ifPresent(console::logoutSuccessHandler);
+                })
+                .formLogin(form -> form.failureHandler((request, response, reason) -> {
+                    failed.record(AuthMethod.PASSWORD, reason, request);
+                    redirectOnFailure(request, response, reason);
+                }))
+                .sessionManagement(sessions -> sessions.sessionAuthenticationStrategy(formLoginStrategy(ticketFilter)))
+                .headers(SecurityConfiguration::configureHsts)
+                .headers(SecurityConfiguration::writeHeadersEagerly)
+                .headers(headers -> headers.referrerPolicy(policy -> policy.policy(ReferrerPolicy.SAME_ORIGIN))
+                        .contentSecurityPolicy(content -> content.policyDirectives(CONTENT_SECURITY_POLICY))
+                        .frameOptions(HeadersConfigurer.FrameOptionsConfig::deny)
+                        .permissionsPolicyHeader(policy -> policy.policy("camera=(), microphone=(), geolocation=()")))
+                .build();
+    }
+
+    /** Accepts only the login form: Spring also treats a request whose session closed mid-flight as a login. */
+    static SessionAuthenticationStrategy formLoginStrategy(LoginTicketFilter ticketFilter) {
+        return (authentication, request, response) -> {
+            if (!request.getMethod().equals("POST")
+                    || !request.getRequestURI().equals(request.getContextPath() + "/login")) {
+                throw new SessionAuthenticationException("this session has ended");
+            }
+            new ChangeSessionIdAuthenticationStrategy().onAuthentication(authentication, request, response);
+            ticketFilter.startLogin((CurrentUser) authentication.getPrincipal(), Optional.empty(), request, response);
+        };
+    }
+
+    /**
+     * Configures HSTS. Like the session cookie's secure flag, it is sent only for secure requests. Subdomains are
+     * excluded, because they may belong to others.
+     */
+    static void configureHsts(HeadersConfigurer<HttpSecurity> headers) {
+        headers.httpStrictTransportSecurity(transport -> transport.includeSubDomains(false));
+    }
+
+    /**
+     * Creates no session and preserves the id of an existing one. By default, Spring treats each request as a login and
+     * changes the id, so an open page in the same browser would lose its session and unsaved input.
+     */
+    static void configureStateless(SessionManagementConfigurer<HttpSecurity> sessions) {
+        sessions.sessionCreationPolicy(SessionCreationPolicy.STATELESS).sessionFixation(fixation -> fixation.none());
+    }
+
+    /** Page responses are committed during a forward, so headers written afterwards would be lost. */
+    private static void writeHeadersEagerly(HeadersConfigurer<HttpSecurity> headers) {
+        headers.addObjectPostProcessor(new ObjectPostProcessor<HeaderWriterFilter>() {
+            @Override
+            public <T extends HeaderWriterFilter> T postProcess(T filter) {
+                filter.setShouldWriteHeadersEagerly(true);
+                return filter;
+            }
+        });
+    }
+
+    private static void redirectOnFailure(
+            HttpServletRequest request, HttpServletResponse response, AuthenticationException reason)
+            throws IOException {
+        String query = switch (reason) {
+            case PasswordAuthenticationProvider.BlockedException blocked ->
+                "locked=" + blocked.block().scope().name().toLowerCase(Locale.ROOT) + "&minutes="
+                        + blocked.block().minutes();
+            case PasswordAuthenticationProvider.BusyException busy -> "busy";
+            default -> "error";
+        };
+        response.sendRedirect(request.getContextPath() + "/login?" + query);
+    }
+}

@@ -1,0 +1,20 @@
+package org.chancery.console.shell;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+
+/** Asks for confirmation before an irreversible action. The cancel button has the initial focus. */
+public class ConfirmationBanner extends MessageBanner {
+
+    private static final long serialVersionUID = 1;
+
+    public ConfirmationBanner(String title, String text, NativeButton confirm, NativeButton cancel) {
+        super(Kind.NOTE, title, text);
+        confirm.addClassNames("action", "primary");
+        cancel.addClassNames("action", "plain");
+        Div buttons = new Div(confirm, cancel);
+        buttons.addClassName("links");
+        add(buttons);
+        addAttachListener(attached -> cancel.focus());
+    }
+}

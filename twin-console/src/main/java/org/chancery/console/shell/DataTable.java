@@ -1,0 +1,49 @@
+package org.chancery.console.shell;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeTable;
+import com.vaadin.flow.component.html.NativeTableBody;
+import com.vaadin.flow.component.html.NativeTableCell;
+import com.vaadin.flow.component.html.NativeTableHeaderCell;
+import com.vaadin.flow.component.html.NativeTableRow;
+import java.util.List;
+
+/** An accessible table that is displayed as a list of labelled values on a phone. */
+public class DataTable extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private final List<String> columns;
+    private final NativeTable table = new NativeTable();
+    private final NativeTableBody body;
+
+    /** @param caption describes the table for screen readers */
+    public DataTable(String caption, List<String> columns) {
+        this.columns = List.copyOf(columns);
+        addClassName("rows");
+        table.setCaptionText(caption);
+        NativeTableRow head = table.getHead().addRow();
+        for (String column : columns) {
+            NativeTableHeaderCell cell = head.addHeaderCell();
+            cell.setText(column);
+            cell.getElement().setAttribute("scope", "col");
+        }
+        body = table.addBody();
+        add(table);
+    }
+
+    public NativeTableRow addRow(Component... cells) {
+        NativeTableRow row = body.addRow();
+        for (int i = 0; i < cells.length; i++) {
+            NativeTableCell cell = row.addDataCell();
+            cell.getElement().setAttribute("data-label", columns.get(i));
+            cell.add(cells[i]);
+        }
+        return row;
+    }
+
+    public void clear() {
+        body.removeAllRows();
+    }
+}

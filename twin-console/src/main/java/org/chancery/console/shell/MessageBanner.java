@@ -1,0 +1,30 @@
+package org.chancery.console.shell;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.Paragraph;
+
+/** A boxed message at the top of a view, which screen readers announce when it appears. */
+public class MessageBanner extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    /** The message type. Each has its own label and icon, so that it does not depend on colour alone. */
+    public enum Kind {
+        DONE,
+        NOTE,
+        PROBLEM
+    }
+
+    public MessageBanner(Kind kind, String title, String text, Component... content) {
+        addClassNames("notice", "notice-" + kind.name().toLowerCase(java.util.Locale.ROOT));
+        getElement().setAttribute("role", kind == Kind.PROBLEM ? "alert" : "status");
+        Paragraph heading = new Paragraph(title);
+        heading.addClassName("notice-title");
+        add(heading);
+        if (!text.isEmpty()) {
+            add(new Paragraph(text));
+        }
+        add(content);
+    }
+}

@@ -1,0 +1,169 @@
+package org.chancery.console.shell;
+
+import static org.chancery.engine.Actor.Role.ADMINISTRATOR;
+import static org.chancery.engine.Actor.Role.ANALYST;
+import static org.chancery.engine.Actor.Role.APPLICANT;
+import static org.chancery.engine.Actor.Role.AUDITOR;
+import static org.chancery.engine.Actor.Role.CITY_OPERATOR;
+import static org.chancery.engine.Actor.Role.CLERK;
+import static org.chancery.engine.Actor.Role.DATA_OFFICER;
+import static org.chancery.engine.Actor.Role.PROCESS_OPERATOR;
+import static org.chancery.engine.Actor.Role.SUPERVISOR;
+
+import com.vaadin.flow.component.Component;
+import com.vaadin.flow.component.html.Anchor;
+import com.vaadin.flow.component.html.ListItem;
+import com.vaadin.flow.component.html.Nav;
+import com.vaadin.flow.component.html.Paragraph;
+import com.vaadin.flow.component.html.UnorderedList;
+import com.vaadin.flow.router.AfterNavigationEvent;
+import com.vaadin.flow.router.AfterNavigationObserver;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.chancery.engine.Actor.Role;
+
+/** The grouped menu of pages for the user's roles. It is not access control: each view checks its own roles. */
+class NavigationMenu extends Nav implements AfterNavigationObserver {
+
+    private static final long serialVersionUID = 1;
+
+    /** One item per page. If two items share a path, the first that matches the user applies. */
+    static final List<Item> ITEMS = List.of(
+            item("city.title", "city", Group.WORK, "map", CITY_OPERATOR),
+            item("nav.apply", "apply", Group.WORK, "apply", APPLICANT),
+            item("nav.mine", "cases", Group.WORK, "case", APPLICANT),
+            item("nav.inbox", "inbox", Group.WORK, "inbox", CLERK, SUPERVISOR),
+            item("nav.asked", "inbox", Group.WORK, "inbox", APPLICANT),
+            item("nav.notices", "notices", Group.WORK, "bell", APPLICANT),
+            item("nav.cases", "cases", Group.WORK, "case", CLERK, SUPERVISOR, PROCESS_OPERATOR),
+            item("nav.cases", "cases", Group.WORK, "case", AUDITOR, DATA_OFFICER, ADMINISTRATOR),
+            item("nav.mentions", "mentions", Group.WORK, "comment", CLERK),
+            item("nav.erasures", "erasures", Group.WORK, "erase", DATA_OFFICER),
+            item("nav.figures", "figures", Group.SUPERVISION, "chart", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
+            item("nav.heatmap", "heatmap", Group.SUPERVISION, "heat", SUPERVISOR, ANALYST, PROCESS_OPERATOR, AUDITOR),
+            item(
+                    "nav.insights",
+                    "insights",
+                    Group.SUPERVISION,
+                    "search",
+                    SUPERVISOR,
+                    ANALYST,
+                    PROCESS_OPERATOR,
+                    AUDITOR),
+            item("city.title", "city", Group.SUPERVISION, "map", ANALYST, AUDITOR, ADMINISTRATOR),
+            item("nav.substitutions", "substitutions", Group.PERSONAL, "move", CLERK, SUPERVISOR, ADMINISTRATOR),
+            item("nav.organisation", "organisation", Group.SUPERVISION, "people", SUPERVISOR, AUDITOR, ADMINISTRATOR),
+            item("nav.deadlines", "deadlines", Group.SUPERVISION, "clock", SUPERVISOR),
+            item("incidents.title", "incidents", Group.PROCESSES, "repair", PROCESS_OPERATOR, ADMINISTRATOR),
+            item("versions.title", "versions", Group.PROCESSES, "move", PROCESS_OPERATOR, ADMINISTRATOR),
+            item("batches.title", "batches", Group.PROCESSES, "list", PROCESS_OPERATOR, AUDITOR, ADMINISTRATOR),
+            item("workbench.title", "workbench", Group.PROCESSES, "pencil", ANALYST, AUDITOR, ADMINISTRATOR),
+            item("nav.models", "models", Group.PROCESSES, "diagram", ANALYST, ADMINISTRATOR),
+            item("in-force.title", "in-force", Group.PROCESSES, "clock", ANALYST, AUDITOR, ADMINISTRATOR),
+            item("nav.ledger", "ledger", Group.TRUST, "ledger", Role.values()),
+            item("nav.audit", "audit", Group.TRUST, "shield", AUDITOR, ADMINISTRATOR),
+            item("nav.logins", "sign-ins", Group.TRUST, "list", AUDITOR, ADMINISTRATOR),
+            item("nav.nodes", "nodes", Group.TRUST, "nodes", AUDITOR, ADMINISTRATOR),
+            item("devices.title", "devices", Group.TRUST, "key", CITY_OPERATOR, AUDITOR, ADMINISTRATOR),
+            item("nav.shards", "shards", Group.TRUST, "layers", ADMINISTRATOR),
+            item("nav.account", "account", Group.PERSONAL, "key", Role.values()),
+            item("nav.verify", "verify", Group.TRUST, "receipt", Role.values()),
+            item("nav.ratings", "ratings", Group.TRUST, "star", Role.values()));
+
+    /** The start page for each role. The first entry that matches one of the user's roles applies. */
+    static final List<Map.Entry<Role, String>> HOMES = List.of(
+            Map.entry(APPLICANT, "apply"),
+            Map.entry(CITY_OPERATOR, "city"),
+            Map.entry(CLERK, "inbox"),
+            Map.entry(SUPERVISOR, "figures"),
+            Map.entry(PROCESS_OPERATOR, "incidents"),
+            Map.entry(ANALYST, "workbench"),
+            Map.entry(DATA_OFFICER, "erasures"),
+            Map.entry(AUDITOR, "audit"));
+
+    private static final int MAX_SHORTCUTS = 9;
+
+    /** The menu groups, in display order. */
+    enum Group {
+        WORK,
+        SUPERVISION,
+        PROCESSES,
+        TRUST,
+        PERSONAL
+    }
+
+    /** @param icon an icon name from icons.css */
+    record Item(String key, String path, Group group, String icon, Set<Role> roles) {}
+
+    private final LinkedHashMap<String, Anchor> links = new LinkedHashMap<>();
+
+    NavigationMenu(Set<Role> roles) {
+        addClassNames("navigation", "dense");
+        setAriaLabel(getTranslation("nav.label"));
+        List<Item> shown = itemsFor(roles);
+        shown.stream().map(Item::group).distinct().forEach(group -> {
+            Paragraph name = new Paragraph(getTranslation("nav.group." + group));
+            name.setId("nav-" + group);
+            UnorderedList list = new UnorderedList();
+            list.getElement().setAttribute("aria-labelledby", "nav-" + group);
+            shown.stream().filter(item -> item.group() == group).forEach(item -> list.add(new ListItem(link(item))));
+            add(name, list);
+        });
+    }
+
+    private static Item item(String key, String path, Group group, String icon, Role... roles) {
+        return new Item(key, path, group, icon, Set.of(roles));
+    }
+
+    static List<Item> itemsFor(Set<Role> roles) {
+        Map<String, Item> byPath = new LinkedHashMap<>();
+        ITEMS.stream()
+                .filter(item -> !Collections.disjoint(item.roles(), roles))
+                .forEach(item -> byPath.putIfAbsent(item.path(), item));
+        return byPath.values().stream()
+                .sorted(Comparator.comparing(Item::group))
+                .toList();
+    }
+
+    static String homePath(Set<Role> roles) {
+        return HOMES.stream()
+                .filter(home -> roles.contains(home.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("ledger");
+    }
+
+    private Anchor link(Item item) {
+        Anchor link = new Anchor(item.path(), getTranslation(item.key()));
+        link.getElement().setAttribute("data-icon", item.icon());
+        links.put(item.path(), link);
+        if (links.size() <= MAX_SHORTCUTS) {
+            link.getElement().setAttribute("aria-keyshortcuts", "Alt+Shift+" + links.size());
+            link.setTitle("Alt+Shift+" + links.size());
+        }
+        return link;
+    }
+
+    /** Appends a component to a page's link, if the user's menu has that page. */
+    NavigationMenu withBadge(String path, Supplier<Component> badge) {
+        Optional.ofNullable(links.get(path)).ifPresent(link -> link.add(badge.get()));
+        return this;
+    }
+
+    /** Highlights the current page, or its nearest ancestor. */
+    @Override
+    public void afterNavigation(AfterNavigationEvent event) {
+        String currentPath = event.getLocation().getPath() + "/";
+        links.values().forEach(link -> link.getElement().removeAttribute("aria-current"));
+        Optional<String> nearest = links.keySet().stream()
+                .filter(path -> currentPath.startsWith(path + "/"))
+                .max(Comparator.comparing(String::length));
+        nearest.ifPresent(path -> links.get(path).getElement().setAttribute("aria-current", "page"));
+    }
+}

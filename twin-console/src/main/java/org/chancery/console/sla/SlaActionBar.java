@@ -1,0 +1,93 @@
+package org.chancery.console.sla;
+
+import com.vaadin.flow.component.html.Div;
+import com.vaadin.flow.component.html.NativeButton;
+import com.vaadin.flow.component.html.Paragraph;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.engine.SlaService.AllowedActions;
+import org.chancery.engine.SlaService.SlaStatus;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.EngineException.InvalidInput.Problem;
+import org.chancery.engine.SlaPolicy;
+import org.chancery.engine.SlaPolicy.PauseReason;
+
+/** Offers to pause, resume and extend the legal clock, as far as the engine permits the user. */
+class SlaActionBar extends Div {
+
+    private static final long serialVersionUID = 1;
+
+    private record RenderedState(String number, AllowedActions permissions) {}
+
+    private final transient SlaPanelFactory context;
+    private final transient BiConsumer<Runnable, String> executor;
+    private transient RenderedState rendered;
+
+    /** @param executor runs an action and reports the result, given the key of its success message */
+    SlaActionBar(SlaPanelFactory context, BiConsumer<Runnable, String> executor) {
+        this.context = context;
+        this.executor = executor;
+        addClassName("clock-acts");
+    }
+
+    /** Redraws only if the available actions change, so that a selected reason is preserved. */
+    void show(String number, SlaStatus status) {
+        AllowedActions permissions = status.allowedActions();
+        if (new RenderedState(number, permissions).equals(rendered)) {
+            return;
+        }
+        rendered = new RenderedState(number, permissions);
+        removeAll();
+        SlaFormatter formatter = context.formatter(getLocale());
+        if (!permissions.pause().isEmpty()) {
+            add(pauseForm(number, permissions.pause(), status.limits().orElseThrow(), formatter));
+        }
+        if (permissions.resume()) {
+            add(new Div(button("clock.resume", () -> context.slaService().resume(CurrentUser.actor(), number))));
+        }
+        if (permissions.extend()) {
+            String days = formatter.days(status.limits().orElseThrow().extensionDays());
+            add(new Div(
+                    hint(getTranslation("clock.extend.hint", days)),
+                    button("clock.extend", () -> context.slaService().extend(CurrentUser.actor(), number))));
+        }
+        setVisible(getComponentCount() > 0);
+    }
+
+    private Div pauseForm(String number, List<PauseReason> reasons, SlaPolicy limits, SlaFormatter formatter) {
+        LabelledField reason = LabelledField.select(
+                "clock-ground",
+                getTranslation("clock.pause.ground"),
+                getTranslation("clock.pause.choose"),
+                reasons.stream().map(PauseReason::name).toList(),
+                name -> getTranslation(
+                        "clock.pause.option",
+                        formatter.pauseReason(PauseReason.valueOf(name)),
+                        formatter.days(limits.grounds().get(PauseReason.valueOf(name)))));
+        Runnable pause = () -> context.slaService()
+                .pause(
+                        CurrentUser.actor(),
+                        number,
+                        reasons.stream()
+                                .filter(one -> one.name().equals(reason.value()))
+                                .findFirst()
+                                .orElseThrow(() -> new EngineException.InvalidInput(
+                                        List.of(new Problem("ground", "clock.ground", Map.of())))));
+        return new Div(reason, hint(getTranslation("clock.pause.hint")), button("clock.pause", pause));
+    }
+
+    private static Paragraph hint(String text) {
+        Paragraph hint = new Paragraph(text);
+        hint.addClassName("muted");
+        return hint;
+    }
+
+    private NativeButton button(String key, Runnable action) {
+        NativeButton button = new NativeButton(getTranslation(key), click -> executor.accept(action, key + ".done"));
+        button.addClassName("action");
+        return button;
+    }
+}

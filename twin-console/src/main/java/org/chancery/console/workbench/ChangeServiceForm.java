@@ -1,0 +1,49 @@
+package org.chancery.console.workbench;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.console.shell.LabelledField;
+import org.chancery.engine.ModelRevisionRef;
+
+/** Creates a draft from an active version. */
+class ChangeServiceForm extends NewDraftForm {
+
+    private static final long serialVersionUID = 1;
+
+    private final transient WorkbenchContext context;
+    private final transient Consumer<Supplier<String>> createAndOpen;
+    private final LabelledField service;
+    private final LabelledField description;
+
+    ChangeServiceForm(WorkbenchContext context, List<ModelRevisionRef.DeployedVersion> activeVersions, Consumer<Supplier<String>> createAndOpen) {
+        super("change");
+        this.context = context;
+        this.createAndOpen = createAndOpen;
+        service = LabelledField.select(
+                "change-service",
+                text("service"),
+                text("service.none"),
+                activeVersions.stream().map(ModelRevisionRef::text).toList(),
+                this::versionLabel);
+        fields.add(service);
+        description = addTextField("what", text("what.hint"));
+        button.addClassName("primary");
+    }
+
+    private String versionLabel(String ref) {
+        ModelRevisionRef.DeployedVersion version = (ModelRevisionRef.DeployedVersion) ModelRevisionRef.parse(ref).orElseThrow();
+        return getTranslation(
+                "workbench.change.version", context.serviceTitle(version.service(), getLocale()), version.version());
+    }
+
+    @Override
+    void submit() {
+        if (validate(service, ".+:\\d+", "service")
+                && validate(description, ".+", "what")
+                && ModelRevisionRef.parse(service.value()).orElse(null) instanceof ModelRevisionRef.DeployedVersion base) {
+            createAndOpen.accept(() -> context.workbench().drafts().createFromVersion(CurrentUser.actor(), base, description.value()));
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package org.chancery.console.workbench;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.chancery.engine.DraftService;
+
+/** An immutable set of files to be imported into a draft. */
+record ImportedFileSet(SortedMap<String, ImportedFile> files) {
+
+    static final ImportedFileSet EMPTY = new ImportedFileSet(new TreeMap<>());
+
+    private static final Pattern SUPPORTED_FILE = Pattern.compile("[^.].*\\.(bpmn|dmn|form|properties|scenario)");
+
+    /** Thrown if a file cannot be imported. The message is a key without the prefix {@code workbench.import.}. */
+    static final class ImportException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        ImportException(String key) {
+            super(key);
+        }
+    }
+
+    /** Returns a copy with one more file, or with all model files of an archive, ignoring its directories. */
+    ImportedFileSet with(String name, byte[] content) throws ImportException {
+        SortedMap<String, ImportedFile> merged = new TreeMap<>(files);
+        if (name.endsWith(".zip")) {
+            merged.putAll(unpack(content));
+        } else if (SUPPORTED_FILE.matcher(baseName(name)).matches()) {
+            merged.put(baseName(name), ImportedFile.of(name, content));
+        } else {
+            throw new ImportException("type");
+        }
+        long size =
+                merged.values().stream().mapToLong(file -> file.text().length()).sum();
+        if (size > DraftService.MAX_TOTAL_BYTES || merged.size() > DraftService.MAX_FILES) {
+            throw new ImportException("too-large");
+        }
+        return new ImportedFileSet(merged);
+    }
+
+    /** Skipped entries count towards the size limit, since they are also decompressed. */
+    private static Map<String, ImportedFile> unpack(byte[] archive) throws ImportException {
+        Map<String, ImportedFile> found = new TreeMap<>();
+        int remaining = DraftService.MAX_TOTAL_BYTES;
+        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(archive))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                byte[] content = zip.readNBytes(remaining + 1);
+                remaining -= content.length;
+                if (remaining < 0) {
+                    throw new ImportException("too-large");
+                }
+                String name = baseName(entry.getName());
+                if (SUPPORTED_FILE.matcher(name).matches() && found.put(name, ImportedFile.of(name, content)) != null) {
+                    throw new ImportException("twice");
+                }
+            }
+        } catch (IOException | IllegalArgumentException broken) {
+            throw new ImportException("archive");
+        }
+        if (found.isEmpty()) {
+            throw new ImportException("archive");
+        }
+        return found;
+    }
+
+    private static String baseName(String path) {
+        return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+    }
+
+    Map<String, String> texts() {
+        Map<String, String> texts = new TreeMap<>();
+        files.forEach((name, file) -> texts.put(name, file.text()));
+        return texts;
+    }
+
+    /** Returns the main process's key: the first with a start form, else the first executable one, else the first. */
+    Optional<String> serviceKey() {
+        return files.values().stream()
+                .flatMap(file -> file.processes().stream())
+                .min(Comparator.comparing((ImportedFile.ProcessInfo process) -> !process.hasStartForm())
+                        .thenComparing(process -> !process.executable()))
+                .map(ImportedFile.ProcessInfo::key);
+    }
+}

@@ -1,0 +1,77 @@
+package org.chancery.console.workbench;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.chancery.console.security.CurrentUser;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.Engine;
+import org.chancery.engine.EngineException;
+import org.chancery.engine.ModelFiles;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Exports all files of a version or draft revision, byte for byte, as a reproducible ZIP archive. */
+@RestController
+class ModelExportController {
+
+    private static final LocalDateTime FIXED_TIMESTAMP = LocalDateTime.of(2000, 1, 1, 0, 0);
+
+    private final Engine engine;
+
+    ModelExportController(Engine engine) {
+        this.engine = engine;
+    }
+
+    static String url(ModelRevisionRef revision) {
+        return "exports/model.zip?edition=" + URLEncoder.encode(revision.text(), StandardCharsets.UTF_8);
+    }
+
+    @GetMapping("/exports/model.zip")
+    ResponseEntity<byte[]> archive(@RequestParam String edition) throws IOException {
+        ModelRevisionRef ref = ModelRevisionRef.parse(edition).orElseThrow(() -> new EngineException.NotFound("model", edition));
+        ModelFiles files = engine.workbench().drafts().files(CurrentUser.actor(), ref);
+        String name = switch (ref) {
+            case ModelRevisionRef.DeployedVersion version -> version.service() + "-v" + version.version();
+            case ModelRevisionRef.DraftRevision revision ->
+                engine.workbench()
+                                .drafts()
+                                .get(CurrentUser.actor(), revision.draft())
+                                .service()
+                        + "-draft-r" + revision.revision();
+        };
+        return ResponseEntity.ok()
+                .contentType(MediaType.parseMediaType("application/zip"))
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment()
+                                .filename(name + ".zip", StandardCharsets.UTF_8)
+                                .build()
+                                .toString())
+                .body(zip(files));
+    }
+
+    static byte[] zip(ModelFiles files) throws IOException {
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(archive)) {
+            for (Map.Entry<String, String> file : files.texts().entrySet()) {
+                // Files deployed over REST may have any path as their name; prevent path traversal.
+                ZipEntry entry = new ZipEntry(file.getKey().replaceAll("[/\\\\:]", "_"));
+                entry.setTimeLocal(FIXED_TIMESTAMP);
+                zip.putNextEntry(entry);
+                zip.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return archive.toByteArray();
+    }
+}

@@ -1,0 +1,11 @@
+package org.chancery.console.workbench;
+
+import org.chancery.engine.ModelFiles;
+
+/** Creates the initial files of a new service. */
+@FunctionalInterface
+public interface NewServiceTemplate {
+
+    /** @param key 2 to 20 lower-case letters and digits, starting with a letter; likewise {@code office} */
+    ModelFiles createFiles(String key, String title, String office);
+}

@@ -1,0 +1,130 @@
+package org.chancery.twin.journal;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.chancery.engine.HouseholdKeyProvider;
+import org.chancery.ledger.BatchMerkleTree;
+import org.chancery.ledger.Hash;
+import org.chancery.ledger.Salt;
+import org.chancery.twin.ReadingQuality;
+import org.chancery.twin.SensorReading;
+
+/**
+ * The encrypted value of a household reading, used in the journal and all derived data (ADR 0056). The ciphertext is a
+ * random 12-byte nonce followed by AES-256-GCM (NIST SP 800-38D) output under the tenancy's key. The plaintext is a
+ * random salt, the quality and the value, padded so that all numbers have the same length.
+ *
+ * @param leaf the reading's leaf in the batch tree, so the tree can be computed without the key. It also binds the
+ *     ciphertext to the device, attribute, time and sequence.
+ */
+public record EncryptedReadingValue(int tenancy, Hash leaf, byte[] ciphertext) {
+
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+    private static final int PADDING_BYTES = 16;
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** Encoded by index, because the length of a name would leak. Append only; never reorder. */
+    private static final List<ReadingQuality> QUALITIES = List.of(
+            ReadingQuality.TRUSTED,
+            ReadingQuality.NEIGHBOURS_DISAGREE,
+            ReadingQuality.DRIFTING,
+            ReadingQuality.STUCK,
+            ReadingQuality.CLOCK_SHIFTED,
+            ReadingQuality.IMPOSSIBLE,
+            ReadingQuality.LATE);
+
+    /** The original reading and the salt of its leaf. */
+    public record Decrypted(SensorReading reading, Salt salt) {}
+
+    /**
+     * Encrypts a reading. A rejection stays visible, because nodes build the current state without keys.
+     *
+     * @throws IllegalArgumentException if the reading is invalid or already encrypted
+     */
+    public static SensorReading encrypt(SensorReading reported, HouseholdKeyProvider.Key key) {
+        if (reported.value() instanceof EncryptedReadingValue || !QUALITIES.contains(reported.quality())) {
+            throw new IllegalArgumentException("the reading is already encrypted");
+        }
+        SensorReading reading = (SensorReading) TwinEventCodec.decode(TwinEventCodec.encode(reported)); // normalised to the form that every node will decode
+        byte[] nonce = randomBytes(NONCE_BYTES);
+        Salt salt = new Salt(randomBytes(Salt.LENGTH));
+        byte[] encoded = new BinaryEncoder()
+                .writeLong(QUALITIES.indexOf(reading.quality()))
+                .writeValue(reading.value())
+                .toBytes();
+        byte[] plain = ByteBuffer.allocate(Salt.LENGTH + Math.ceilDiv(encoded.length, PADDING_BYTES) * PADDING_BYTES)
+                .put(salt.bytes())
+                .put(encoded)
+                .array();
+        byte[] ciphertext = Arrays.copyOf(nonce, NONCE_BYTES + plain.length + TAG_BITS / Byte.SIZE);
+        try {
+            createCipher(Cipher.ENCRYPT_MODE, key.secret(), nonce).doFinal(plain, 0, plain.length, ciphertext, NONCE_BYTES);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("AES-GCM is not available", e);
+        }
+        EncryptedReadingValue value = new EncryptedReadingValue(key.tenancy(), BatchMerkleTree.leaf(EventBatch.toMeasurement(reading), salt), ciphertext);
+        boolean rejected = reading.quality().verdict() == ReadingQuality.Verdict.REJECT;
+        return withValue(reading, value, rejected ? reading.quality() : ReadingQuality.SEALED);
+    }
+
+    /**
+     * @param encrypted the reading that holds this value
+     * @return empty if the key is wrong or the plaintext does not match the leaf
+     */
+    public Optional<Decrypted> decrypt(SensorReading encrypted, byte[] key) {
+        try {
+            byte[] plain =
+                    createCipher(Cipher.DECRYPT_MODE, key, ciphertext).doFinal(ciphertext, NONCE_BYTES, ciphertext.length - NONCE_BYTES);
+            Salt salt = new Salt(Arrays.copyOf(plain, Salt.LENGTH));
+            BinaryDecoder in = new BinaryDecoder(Arrays.copyOfRange(plain, Salt.LENGTH, plain.length));
+            ReadingQuality quality = QUALITIES.get(in.readInt());
+            SensorReading reading = withValue(encrypted, in.readValue(), quality);
+            return BatchMerkleTree.leaf(EventBatch.toMeasurement(reading), salt).equals(leaf)
+                    ? Optional.of(new Decrypted(reading, salt))
+                    : Optional.empty();
+        } catch (GeneralSecurityException | RuntimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** @param nonce an array that starts with the nonce */
+    private static Cipher createCipher(int mode, byte[] key, byte[] nonce) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
+        return cipher;
+    }
+
+    private static SensorReading withValue(SensorReading it, Object value, ReadingQuality quality) {
+        return new SensorReading(it.device(), it.attribute(), it.at(), value, it.sequence(), quality);
+    }
+
+    private static byte[] randomBytes(int length) {
+        byte[] bytes = new byte[length];
+        RANDOM.nextBytes(bytes);
+        return bytes;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof EncryptedReadingValue it && leaf.equals(it.leaf);
+    }
+
+    @Override
+    public int hashCode() {
+        return leaf.hashCode();
+    }
+
+    /** Returns a constant, so that the history deduplicates a reading that was encrypted twice. */
+    @Override
+    public String toString() {
+        return "sealed";
+    }
+}

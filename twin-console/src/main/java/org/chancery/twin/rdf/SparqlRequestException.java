@@ -1,0 +1,22 @@
+package org.chancery.twin.rdf;
+
+import java.nio.charset.StandardCharsets;
+import org.chancery.twin.SparqlService;
+
+/** A rejected SPARQL request, with its HTTP status. */
+final class SparqlRequestException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    private final int status;
+
+    SparqlRequestException(int status, String message) {
+        super(message, null, false, false);
+        this.status = status;
+    }
+
+    SparqlService.Response toResponse() {
+        return new SparqlService.Response(
+                status, "text/plain; charset=utf-8", (getMessage() + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+}

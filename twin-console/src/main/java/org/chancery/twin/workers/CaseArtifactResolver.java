@@ -1,0 +1,47 @@
+package org.chancery.twin.workers;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.TextHash;
+import org.chancery.twin.AlertEvidence;
+import org.chancery.twin.CaseArtifact;
+import org.chancery.twin.TwinReadModel;
+
+/**
+ * Resolves the documents that a case references by hash, for users who may read the case.
+ *
+ * @param readModel the unfiltered read model
+ */
+public record CaseArtifactResolver(Engine engine, TwinReadModel readModel) {
+
+    /** Ids contain neither quotes nor whitespace. */
+    private static final Pattern ID_DELIMITER = Pattern.compile("[\"\\s]");
+
+    /** See {@link org.chancery.twin.DigitalTwin#artifacts}. */
+    public List<CaseArtifact> resolve(Actor reader, String caseNumber) {
+        List<CaseArtifact> all = Stream.concat(
+                        findReferenced(caseNumber, "evidence", CaseArtifact.Kind.EVIDENCE, AlertEvidence.COLLECTION),
+                        findReferenced(caseNumber, "ordersHash", CaseArtifact.Kind.ORDERS, DeviceCommandIssuer.COLLECTION))
+                .toList();
+        if (!all.isEmpty()) {
+            engine.cases().view(reader, caseNumber); // throws if the user may not read the case
+        }
+        return all;
+    }
+
+    private Stream<CaseArtifact> findReferenced(String caseNumber, String variable, CaseArtifact.Kind kind, String collection) {
+        return engine.city().cityCases().valueHistory(caseNumber, variable).stream()
+                .map(hash -> new CaseArtifact(kind, hash.text(), hash.since(), loadText(collection, hash.text())));
+    }
+
+    /** Returns the whole text or nothing, since a redacted text would not match its hash. */
+    private Optional<String> loadText(String collection, String hash) {
+        return readModel.document(collection, hash)
+                .filter(text -> TextHash.of(text).equals(hash))
+                .filter(text -> ID_DELIMITER.splitAsStream(text).noneMatch(readModel::isPersonal));
+    }
+}

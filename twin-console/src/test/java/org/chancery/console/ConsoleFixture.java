@@ -1,0 +1,227 @@
+package org.chancery.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.APIResponse;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FormData;
+import com.microsoft.playwright.options.ReducedMotion;
+import com.microsoft.playwright.options.RequestOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.chancery.Application;
+import org.chancery.console.security.AccountStore;
+import org.chancery.engine.EngineAvailability;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ShardRegistry;
+import org.chancery.ledger.Ledger;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Runs the whole application, with its real ledger and engine, and a browser; or only the browser, connected to nodes
+ * in other processes.
+ */
+final class ConsoleFixture implements AutoCloseable {
+
+    static final String PASSWORD = "chancery-demo";
+
+    private static final Pattern CSRF_TOKEN = Pattern.compile("name=\"_csrf\" content=\"([^\"]+)\"");
+
+    private final Optional<ConfigurableApplicationContext> application;
+    private final SharedChromium browser = new SharedChromium();
+    private final String address;
+
+    /** Errors that pages logged to the browser console, and requests to other hosts. */
+    final List<String> browserErrors = new ArrayList<>();
+
+    ConsoleFixture(Path data) {
+        this(new SpringApplication(Application.class), data, true);
+    }
+
+    /** @param direct true if tests may deploy without a second user's approval */
+    private ConsoleFixture(SpringApplication configuration, Path data, boolean direct) {
+        this(configuration.run(
+                "--chancery.direct-deployment=" + direct,
+                "--server.port=0",
+                TestTimeConfiguration.MONDAY_MORNING,
+                "--spring.profiles.active=demo",
+                "--chancery.data=" + data,
+                "--" + QuietLedgerFixture.DEFER_LOGIN_RECORDS));
+        awaitStaff();
+    }
+
+    private ConsoleFixture(ConfigurableApplicationContext application) {
+        this(
+                Optional.of(application),
+                ((WebServerApplicationContext) application).getWebServer().getPort());
+    }
+
+    private ConsoleFixture(Optional<ConfigurableApplicationContext> application, int port) {
+        this.application = application;
+        address = "http://localhost:" + port + "/";
+    }
+
+    /** @param configuration a class whose beans override the application's beans of the same name */
+    static ConsoleFixture with(Class<?> configuration, Path data) {
+        return new ConsoleFixture(withOverrides(configuration), data, true);
+    }
+
+    /** Also enables the city twin, with no devices reporting. */
+    static ConsoleFixture withCity(Class<?> configuration, Path data) {
+        SpringApplication application = withOverrides(configuration);
+        application.setDefaultProperties(Map.of("chancery.city.enabled", "true"));
+        return new ConsoleFixture(application, data, true);
+    }
+
+    /** Requires a second user's approval for every deployment. */
+    static ConsoleFixture withFourEyes(Class<?> configuration, Path data) {
+        return new ConsoleFixture(withOverrides(configuration), data, false);
+    }
+
+    private static SpringApplication withOverrides(Class<?> configuration) {
+        SpringApplication application = new SpringApplication(Application.class, configuration);
+        application.setAllowBeanDefinitionOverriding(true);
+        return application;
+    }
+
+    /** Connects to a node that is already listening on this port. */
+    static ConsoleFixture connectTo(int port) {
+        return new ConsoleFixture(Optional.empty(), port);
+    }
+
+    /** Returns the base URL, with a trailing slash. */
+    String address() {
+        return address;
+    }
+
+    <T> T bean(Class<T> type) {
+        return application.orElseThrow().getBean(type);
+    }
+
+    /** Waits until the current accounts are enrolled. */
+    void awaitStaff() {
+        QuietLedgerFixture.awaitStaff(bean(Engine.class), bean(AccountStore.class));
+    }
+
+    /** Waits until a signed checkpoint covers all records, so that receipts are available. */
+    void awaitCheckpoint() {
+        awaitCheckpoint(ShardRegistry.MAIN);
+    }
+
+    void awaitCheckpoint(String shard) {
+        Ledger ledger = bean(ShardRegistry.class).engine(shard).ledger();
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (ledger.checkpoint().head().size() < ledger.head().size()) {
+            if (System.nanoTime() > end) {
+                throw new AssertionError("no checkpoint covers all leaves");
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+    }
+
+    /**
+     * Waits until the node is writable. Subject keys have their own Raft group, which may elect a leader seconds after
+     * the ledger's; the node reports OPEN during the first second of that gap.
+     */
+    static void awaitWritable(Engine engine) {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
+        while (!engine.ledger().status().subjectKeyQuorum() || engine.availability() != EngineAvailability.OPEN) {
+            if (System.nanoTime() > end) {
+                throw new AssertionError("the node stays " + engine.availability());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+        }
+    }
+
+    /** Opens a page without signing in. */
+    Page openAnonymous(String language, ColorScheme scheme, int width, int height) {
+        BrowserContext context = browser.newContext(new Browser.NewContextOptions()
+                .setBaseURL(address)
+                .setLocale(language)
+                .setTimezoneId("Asia/Shanghai")
+                .setColorScheme(scheme)
+                .setReducedMotion(ReducedMotion.REDUCE) // without a GPU, every frame costs CPU time
+                .setViewportSize(width, height));
+        context.setDefaultTimeout(BrowserRetry.TIMEOUT_MILLIS);
+        Page page = context.newPage();
+        page.onConsoleMessage(message -> {
+            if (message.type().equals("error")) {
+                browserErrors.add(page.url() + ": " + message.text());
+            }
+        });
+        page.onResponse(response -> {
+            if (response.status() >= 400) {
+                browserErrors.add(response.status() + " " + response.request().method() + " " + response.url());
+            }
+        });
+        page.onPageError(error -> browserErrors.add(page.url() + ": " + error));
+        page.onRequest(request -> {
+            if (!request.url().startsWith(address) && request.url().startsWith("http")) {
+                browserErrors.add("left this machine: " + request.url());
+            }
+        });
+        return page;
+    }
+
+    /** Closes all pages, which would otherwise keep listening for updates. */
+    void closePages() {
+        browser.close();
+    }
+
+    /** Opens a page signed in as this user, in Chinese at desktop size. */
+    Page openAs(String name) {
+        return openAs(name, "zh-CN", ColorScheme.LIGHT, 1280, 800);
+    }
+
+    Page openAs(String name, String language, ColorScheme scheme, int width, int height) {
+        Page page = openAnonymous(language, scheme, width, height);
+        if (application.isEmpty()) { // clusters and identity providers, where signing in is part of the subject
+            return signIn(page, name);
+        }
+        // Posts what the sign-in form would post. This saves loading the whole front end once more for each person.
+        RequestOptions inLanguage = RequestOptions.create().setHeader("Accept-Language", language);
+        Matcher token =
+                CSRF_TOKEN.matcher(page.request().get("login", inLanguage).text());
+        assertThat(token.find()).as("CSRF token on the sign-in page").isTrue();
+        FormData form = FormData.create()
+                .set("username", name)
+                .set("password", PASSWORD)
+                .set("_csrf", token.group(1));
+        APIResponse response =
+                page.request().post("login", inLanguage.setForm(form).setMaxRedirects(0));
+        String target = response.headers().get("location");
+        assertThat(target).as("page after signing in as " + name).isNotNull().doesNotContain("login");
+        page.navigate(target);
+        return page;
+    }
+
+    /** Signs in through the form. */
+    static Page signIn(Page page, String name) {
+        page.navigate("login");
+        page.locator("input[name=username]").fill(name);
+        page.locator("input[name=password]").fill(PASSWORD);
+        page.locator("vaadin-button[theme~=submit], vaadin-login-form vaadin-button")
+                .first()
+                .click();
+        page.waitForURL(url -> !url.contains("login"));
+        return page;
+    }
+
+    @Override
+    public void close() {
+        browser.close();
+        application.ifPresent(ConfigurableApplicationContext::close);
+    }
+}

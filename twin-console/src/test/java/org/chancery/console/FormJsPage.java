@@ -1,0 +1,55 @@
+package org.chancery.console;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import java.util.Map;
+
+/** Fills in a submittable form-js form as a user would. Fields are identified by key, options by their label. */
+final class FormJsPage {
+
+    private final Page page;
+
+    FormJsPage(Page page) {
+        this.page = page;
+        page.locator(".form-panel chancery-form form").waitFor();
+    }
+
+    FormJsPage text(String key, String value) {
+        page.locator(".form-panel chancery-form :is(input, textarea)[id*='c-" + key + "']")
+                .first()
+                .fill(value);
+        return this;
+    }
+
+    FormJsPage texts(Map<String, String> values) {
+        values.forEach(this::text);
+        return this;
+    }
+
+    /** Opens a select and picks the option with exactly this label. */
+    FormJsPage choose(String key, String option) {
+        Locator field = page.locator(".form-panel chancery-form .fjs-form-field-select")
+                .filter(new Locator.FilterOptions().setHas(page.locator("[id*='c-" + key + "']")));
+        field.locator(".fjs-input-group").click();
+        field.locator(".fjs-dropdownlist-item:text-is('" + option + "')").click();
+        return this;
+    }
+
+    /** Ticks a box or a radio button by its label. */
+    FormJsPage tick(String label) {
+        page.locator(".form-panel chancery-form")
+                .getByText(label, new Locator.GetByTextOptions().setExact(true))
+                .last()
+                .click();
+        return this;
+    }
+
+    /** Submits until the expected element appears, retrying when the screen asks for it. */
+    void submitUntil(Locator expected) {
+        BrowserRetry.until(page, this::submit, expected);
+    }
+
+    void submit() {
+        page.locator(".form-panel > .primary").click();
+    }
+}

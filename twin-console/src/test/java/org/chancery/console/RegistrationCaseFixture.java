@@ -1,0 +1,110 @@
+package org.chancery.console;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.chancery.console.security.AccountStore;
+import org.chancery.engine.Actor;
+import org.chancery.engine.Engine;
+import org.chancery.engine.UserTaskService.Task;
+import org.chancery.engine.fixtures.RetryingClient;
+
+/** A business registration case, advanced through the engine API to a state where screens have most to show. */
+public record RegistrationCaseFixture(String number) {
+
+    private static final RetryingClient RETRY = new RetryingClient(Duration.ofSeconds(60));
+
+    static final String COMPANY = "乌鲁木齐天山云杉生态软件与数据技术开发服务有限责任公司";
+
+    /** The values that the six departments enter after the registrar, by user name. */
+    static final Map<String, Map<String, Object>> APPROVALS = Map.of(
+            "seal", Map.of("sealOutcome", "approve"),
+            "tax", Map.of("taxOutcome", "approve", "monthlyInvoices", 25, "maxAmount", 10000),
+            "social", Map.of("hrssOutcome", "approve"),
+            "medical", Map.of("nhsaOutcome", "approve"),
+            "fund", Map.of("hpfOutcome", "approve"),
+            "bank", Map.of("bankOutcome", "approve"));
+
+    /** Returns the founder's application form; all people and companies are fictitious. */
+    public static Map<String, Object> application(String company) {
+        return Map.ofEntries(
+                Map.entry("companyName", company),
+                Map.entry("companyType", "limited"),
+                Map.entry("registeredCapital", "1000000.00"),
+                Map.entry("capitalCurrency", "CNY"),
+                Map.entry("scope", List.of("software", "retail")),
+                Map.entry("division", "650102"),
+                Map.entry("address", "示范路88号"),
+                Map.entry("staffExpected", 8),
+                Map.entry("taxpayerClass", "small"),
+                Map.entry("bankChoice", "demo-bank-1"),
+                Map.entry("legalRepName", "李云杉"),
+                Map.entry("legalRepId", "430102198809120125"),
+                Map.entry("agentName", "王经办"),
+                Map.entry("agentId", "650102199003074516"),
+                Map.entry("agentPhone", "13800000000"),
+                Map.entry(
+                        "naturalShareholders",
+                        List.of(Map.of(
+                                "shareholderName",
+                                "李云杉",
+                                "shareholderId",
+                                "430102198809120125",
+                                "shareholderShare",
+                                "60"))),
+                Map.entry(
+                        "corporateShareholders",
+                        List.of(Map.of(
+                                "corporateName",
+                                "天山示范投资有限公司",
+                                "corporateCode",
+                                "91650100MA7WK3TX0N",
+                                "corporateShare",
+                                "40"))));
+    }
+
+    /** Creates a registered case that the bank has rejected and must remedy; the other five tasks are still open. */
+    static RegistrationCaseFixture createRejectedByBank(ConsoleFixture console) {
+        String number = submit(console, COMPANY);
+        complete(console, "registrar", number, Map.of("registrarDecision", "grant"));
+        complete(
+                console,
+                "bank",
+                number,
+                Map.of("bankOutcome", "reject", "bankRejectGround", "identity", "bankNote", "法定代表人未能接通核实电话"));
+        return new RegistrationCaseFixture(number);
+    }
+
+    /** Creates a case that the registrar has refused. */
+    static RegistrationCaseFixture createRefused(ConsoleFixture console) {
+        String number = submit(console, "乌鲁木齐红柳软件有限公司");
+        complete(
+                console,
+                "registrar",
+                number,
+                Map.of("registrarDecision", "refuse", "refusalGround", "art-20", "registrarNote", "住所证明与申请不符"));
+        return new RegistrationCaseFixture(number);
+    }
+
+    /** Submits the founder's application for this company. Idempotent. */
+    static String submit(ConsoleFixture console, String company) {
+        Engine engine = console.bean(Engine.class);
+        Actor founder = actor(console, "founder");
+        return RETRY.call(() -> engine.cases().start(founder, "est", application(company), company));
+    }
+
+    static void complete(ConsoleFixture console, String person, String number, Map<String, Object> values) {
+        Engine engine = console.bean(Engine.class);
+        Actor clerk = actor(console, person);
+        Task task = engine.tasks().inbox(clerk).stream()
+                .filter(open -> open.caseNumber().equals(number))
+                .findFirst()
+                .orElseThrow();
+        RETRY.run(() -> engine.tasks().claim(clerk, task.id()));
+        RETRY.complete(engine.tasks(), clerk, task.id(), values);
+    }
+
+    static Actor actor(ConsoleFixture console, String person) {
+        return console.bean(AccountStore.class).findByUsername(person).orElseThrow().actor();
+    }
+}

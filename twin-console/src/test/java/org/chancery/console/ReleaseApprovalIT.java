@@ -1,0 +1,231 @@
+package org.chancery.console;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.console.sla.ManuallySetClock;
+import org.chancery.console.workbench.DraftTab;
+import org.chancery.engine.Actor;
+import org.chancery.engine.DraftService;
+import org.chancery.engine.ModelRevisionRef;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ModelFiles;
+import org.chancery.testkit.Requires;
+import org.chancery.testkit.Suite;
+import org.chancery.testkit.Tool;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.annotation.Bean;
+
+/** Two users release a business registration change for next Monday; a single user cannot. */
+@Requires(Tool.CHROMIUM)
+@Tag(Suite.BROWSER)
+class ReleaseApprovalIT {
+
+    private static final Instant WEDNESDAY = Instant.parse("2026-11-25T02:00:00Z");
+    private static final Instant MONDAY_IN_SHANGHAI = Instant.parse("2026-11-29T16:00:00Z");
+    private static final ManuallySetClock CLOCK = new ManuallySetClock(WEDNESDAY);
+
+    /** The same in both languages. */
+    private static final String REASON = "SAMR 2026/52 §3";
+
+    private static ConsoleFixture console;
+
+    private final ScreenChecker screens = new ScreenChecker(Path.of("target", "screens"));
+
+    static class ClockConfiguration {
+        @Bean
+        Clock clock() {
+            return CLOCK;
+        }
+    }
+
+    @BeforeAll
+    static void open(@TempDir Path data) {
+        console = ConsoleFixture.withFourEyes(ClockConfiguration.class, data);
+        ConsoleFixture.awaitWritable(console.bean(Engine.class));
+    }
+
+    @AfterAll
+    static void close() {
+        console.close();
+    }
+
+    @AfterEach
+    void assertNoPageProblems() {
+        console.closePages();
+        assertThat(screens.findings()).isEmpty();
+    }
+
+    /** Creates a draft that changes the id of the step where a case is waiting, and keeps one scenario. */
+    private static String createDraft() {
+        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        Actor analyst = RegistrationCaseFixture.actor(console, "analyst");
+        ModelRevisionRef.DraftRevision first =
+                new ModelRevisionRef.DraftRevision(drafts.createFromVersion(analyst, new ModelRevisionRef.DeployedVersion("est", 1), "P01-2026"), 1);
+        ModelFiles files = drafts.files(analyst, first);
+        Map<String, String> renamed = new HashMap<>(files.texts());
+        renamed.keySet().removeIf(name -> !name.endsWith(".bpmn") && !name.endsWith(".properties"));
+        renamed.replaceAll((name, text) -> text.replaceAll("\\bbankRemedy\\b", "bankAgain"));
+        Set<String> others = new HashSet<>(files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        others.removeAll(Set.of("usual.scenario", "granted.scenario"));
+        drafts.save(analyst, first, renamed, others);
+        return first.draft();
+    }
+
+    @Test
+    void analystProposesAndAColleagueApprovesForNextMonday() throws Exception {
+        RegistrationCaseFixture.createRejectedByBank(console);
+        String address = DraftTab.APPROVAL.url(createDraft());
+        Page analyst = console.openAs("analyst");
+        analyst.navigate(address);
+        assertThat(analyst.locator("[data-of=scenarios]")).hasAttribute("data-verdict", "GOOD");
+        assertThat(analyst.locator("#enactment-effective")).hasValue("2026-11-30");
+        analyst.locator("#enactment-rule").selectOption("MIGRATE");
+        assertThat(analyst.locator("#enactment-mapping .blocks")).hasCount(1);
+        analyst.locator("#enactment-propose").click();
+        assertThat(analyst.locator("#enactment-ground")).isFocused();
+        screens.check(analyst, "proposal-form", "zh-CN");
+        analyst.locator("#enactment-ground").fill(REASON);
+        analyst.locator("#map-bankRemedy").selectOption("bankAgain");
+        assertThat(analyst.locator("#enactment-mapping .blocks")).hasCount(0);
+        analyst.locator("#enactment-propose").click();
+        assertThat(analyst.locator("#enactment-bar")).containsText("不能批准");
+        assertThat(analyst.locator("#enactment-approve")).hasCount(0);
+
+        Page colleague = console.openAs("analyst2", "en", ColorScheme.LIGHT, 1280, 800);
+        colleague.navigate("workbench");
+        colleague.locator("#pending-proposals a").click();
+        assertThat(colleague.locator("#enactment-approve")).hasText("Approve for Monday 30 November 2026");
+        assertThat(colleague.locator("[data-of=backtest]")).containsText("No backtest");
+        colleague.locator("#enactment-second-look").click();
+        assertThat(colleague.locator(".scenario-summary .scenario-state")).hasAttribute("data-state", "passed");
+        assertThat(colleague.locator(".checks")).not().hasAttribute("data-found", "errors");
+        screens.check(colleague, "approval", "en");
+        colleague.locator("#enactment-approve").click();
+        assertThat(analyst.locator("#enactment-state")).hasAttribute("data-state", "APPROVED");
+        console.closePages();
+
+        CLOCK.set(MONDAY_IN_SHANGHAI);
+        Page auditor = console.openAs("auditor");
+        auditor.navigate(address);
+        assertThat(auditor.locator("#enactment-progress")).containsText("已迁移 1 件");
+        screens.check(auditor, "enacted", "zh-CN");
+        assertThat(console.browserErrors).isEmpty();
+
+        assertThat(fetchEffectiveVersion("2026-11-29").path("version").asInt()).isEqualTo(1);
+        JsonNode monday = fetchEffectiveVersion("2026-11-30");
+        assertThat(monday.path("from").asText()).isEqualTo(MONDAY_IN_SHANGHAI.toString());
+        assertThat(monday.path("ground").asText()).isEqualTo(REASON);
+        assertThat(monday.path("receipt").asText()).contains(monday.findValuesAsText("sha256"));
+    }
+
+    /** Uses the rating service, because business registration allows only one pending change at a time. */
+    @Test
+    void proposalIsWithdrawnReturnedAndRevoked() {
+        DraftService drafts = console.bean(Engine.class).workbench().drafts();
+        Actor author = RegistrationCaseFixture.actor(console, "analyst");
+        ModelRevisionRef.DraftRevision first = new ModelRevisionRef.DraftRevision(drafts.createFromVersion(author, new ModelRevisionRef.DeployedVersion("evl", 1), "Ratings"), 1);
+        ModelFiles files = drafts.files(author, first);
+        Map<String, String> noted = Map.of("evl_en.properties", files.texts().get("evl_en.properties") + "\n# 2026\n");
+        drafts.save(author, first, noted, files.filterBySuffix(ModelFiles.SCENARIO).keySet());
+        Page analyst = console.openAs("analyst");
+        analyst.navigate(DraftTab.APPROVAL.url(first.draft()));
+        Page colleague = console.openAs("analyst2", "en", ColorScheme.LIGHT, 1280, 800);
+        colleague.navigate(DraftTab.APPROVAL.url(first.draft()));
+
+        analyst.locator("#enactment-ground").fill(REASON);
+        press(analyst, "propose", "PROPOSED");
+        press(analyst, "withdraw", "WITHDRAWN");
+
+        press(analyst, "propose", "PROPOSED");
+        colleague.reload();
+        colleague.locator("#enactment-return").click();
+        assertThat(colleague.locator("#enactment-reason")).isFocused();
+        colleague.locator("#enactment-reason").fill("The council has not decided yet");
+        press(colleague, "return", "RETURNED");
+        assertThat(analyst.locator("#enactment-state")).containsText("The council has not decided yet");
+
+        press(analyst, "propose", "PROPOSED");
+        press(colleague, "approve", "APPROVED");
+        colleague.locator("#enactment-reason").fill("The council has put it off");
+        press(colleague, "revoke", "REVOKED");
+        assertThat(drafts.get(author, first.draft()).state()).isEqualTo(DraftService.State.OPEN);
+        assertThat(console.browserErrors).isEmpty();
+    }
+
+    private static void press(Page page, String action, String state) {
+        page.locator("#enactment-" + action).click();
+        assertThat(page.locator("#enactment-state")).hasAttribute("data-state", state);
+    }
+
+    private static JsonNode fetchEffectiveVersion(String day) throws Exception {
+        HttpResponse<String> response = send(request("api/services/est/in-force?at=" + day));
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return new ObjectMapper().readTree(response.body());
+    }
+
+    @Test
+    void unauthorisedDeploymentIsRejectedEverywhereAndAudited() throws Exception {
+        Page clerk = console.openAs("registrar");
+        clerk.navigate("workbench");
+        assertThat(clerk.locator("h1")).not().hasText("工作台");
+        String upload = "--b\r\nContent-Disposition: form-data; name=\"data\"; filename=\"est_en.properties\"\r\n\r\n"
+                + "title=Mine\r\n--b--\r\n";
+        HttpResponse<String> alone = send(rest("admin", "deployment/create")
+                .header("Content-Type", "multipart/form-data; boundary=b")
+                .POST(HttpRequest.BodyPublishers.ofString(upload)));
+        assertThat(alone.statusCode()).isEqualTo(403);
+        assertThat(alone.body()).contains("enactment.two-persons");
+        assertThat(send(rest("registrar", "process-definition/key/est").DELETE())
+                        .statusCode())
+                .isEqualTo(403);
+
+        Page auditor = console.openAs("auditor", "en", ColorScheme.LIGHT, 1280, 800);
+        auditor.navigate("in-force?service=est");
+        assertThat(auditor.locator("[data-way=SCREEN]")).containsText("Wang Min");
+        assertThat(auditor.locator("[data-way=REST]")).hasCount(2);
+        screens.check(auditor, "in-force", "en");
+        auditor.locator("#in-force-day").fill("2020-01-01");
+        auditor.locator("#in-force-ask").click();
+        assertThat(auditor.locator(".screen .notice")).containsText("No version was in force then");
+        console.browserErrors.clear(); // expected: the clerk's not-found page
+    }
+
+    private static HttpRequest.Builder rest(String person, String path) {
+        byte[] credentials = (person + ":" + ConsoleFixture.PASSWORD).getBytes(StandardCharsets.UTF_8);
+        return request("engine-rest/" + path)
+                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString(credentials));
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(console.address() + path));
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        }
+    }
+}

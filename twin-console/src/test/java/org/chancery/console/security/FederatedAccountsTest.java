@@ -1,0 +1,115 @@
+package org.chancery.console.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.chancery.console.security.LoginProperties.Grant;
+import org.chancery.console.security.LoginProperties.Provider;
+import org.chancery.engine.Actor.Role;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the mapping of identity provider claims to accounts. */
+class FederatedAccountsTest {
+
+    private static final String ISSUER = "https://id.example.org/realms/city";
+    private static final Grant CLERK = new Grant("realm:clerk", Set.of(Role.CLERK), "", Set.of());
+    private static final Grant AMR = new Grant("group:/amr", Set.of(), "amr", Set.of("amr"));
+    private static final Grant TAX = new Grant("group:/tax", Set.of(), "tax", Set.of("tax"));
+    private static final Grant AUDIT = new Grant("client:audit", Set.of(Role.AUDITOR), "audit", Set.of());
+
+    static final Grant CITIZENS = new Grant("otherwise", Set.of(Role.APPLICANT), "public", Set.of());
+
+    static FederatedAccounts federatedAccounts(Grant... grants) {
+        return forIssuer(ISSUER, grants);
+    }
+
+    private static FederatedAccounts forIssuer(String issuer, Grant... grants) {
+        return new FederatedAccounts(new Provider(issuer, "chancery", Path.of(""), "", false, List.of(grants)));
+    }
+
+    private static Map<String, Object> clerkOf(String... groups) {
+        return Map.of("realm_access", Map.of("roles", List.of("clerk", "ADMINISTRATOR")), "groups", List.of(groups));
+    }
+
+    @Test
+    void nothingIsGrantedThatTheSettingsDoNotSay() {
+        assertThat(federatedAccounts().toAccount("s", clerkOf("/amr"))).isEmpty();
+        FederatedAccounts federated = federatedAccounts(CLERK, AMR, TAX, AUDIT);
+        UserAccount clerk = federated.toAccount("s", clerkOf("/amr", "amr-worker")).orElseThrow();
+        assertThat(clerk.roles()).containsExactly(Role.CLERK);
+        assertThat(clerk.groups()).containsExactly("amr");
+        assertThat(federated.toAccount("s", clerkOf())).as("of no organisation").isEmpty();
+        assertThat(federated.toAccount("s", clerkOf("/amr", "/tax"))).as("of two").isEmpty();
+        assertThat(federated.toAccount("s", Map.of("groups", List.of("/amr"))))
+                .as("without a role")
+                .isEmpty();
+        assertThat(federated.toAccount("s", Map.of("groups", "/amr", "realm_access", List.of("clerk"))))
+                .isEmpty();
+        Map<String, Object> roles = Map.of("roles", List.of("audit"));
+        assertThat(federated.toAccount("s", Map.of("resource_access", Map.of("chancery", roles))))
+                .isPresent();
+        assertThat(federated.toAccount("s", Map.of("resource_access", Map.of("wiki", roles), "realm_access", roles)))
+                .isEmpty();
+    }
+
+    @Test
+    void fallbackGrantAppliesOnlyWithoutAnotherMatch() {
+        FederatedAccounts federated = federatedAccounts(CLERK, AMR, CITIZENS);
+        assertThat(federated.toAccount("s", Map.of()).orElseThrow().roles()).containsExactly(Role.APPLICANT);
+        assertThat(federated.toAccount("s", clerkOf("/amr")).orElseThrow().roles()).containsExactly(Role.CLERK);
+    }
+
+    /** Cases belong to the pseudonym, so changing its derivation would detach users from their cases. */
+    @Test
+    void pseudonymFollowsFromIssuerAndSubjectAlone() {
+        UserAccount guest = federatedAccounts(CITIZENS)
+                .toAccount("f81d4fae", Map.of("preferred_username", "admin"))
+                .orElseThrow();
+        assertThat(guest.personId())
+                .isEqualTo("p-d5f7517d-b483-f06d-16bc-4955d4c8aa7e")
+                .isEqualTo(guest.username());
+        assertThat(forIssuer("https://other.example.org").pseudonym("f81d4fae")).isNotEqualTo(guest.personId());
+    }
+
+    @Test
+    void onlyTheOperatorsLinkLeadsToAnAccount(@TempDir Path directory) throws IOException {
+        FederatedAccounts federated = federatedAccounts(CLERK, AMR, CITIZENS);
+        UserAccount earlier = federated.toAccount("s", clerkOf("/amr")).orElseThrow();
+        AccountStore accounts = new AccountStore(directory);
+        accounts.put(List.of(linkedAccount("liu", "", false)));
+        assertThat(Files.readString(directory.resolve("accounts.json")))
+                .as("an unlinked account has no provider subject")
+                .doesNotContain("providerSubject");
+        FederatedIdentityResolver identities = new FederatedIdentityResolver(federated, accounts, false);
+        assertThat(identities.isValid(earlier)).isTrue();
+
+        accounts.put(List.of(linkedAccount("liu", "s", false), linkedAccount("admin", "d", true)));
+        assertThat(identities.isValid(earlier)).isFalse();
+        assertThat(identities.resolve("s", Map.of())).map(UserAccount::personId).contains("p-liu");
+        assertThat(identities.resolve("d", Map.of())).as("of the demo").isEmpty();
+        assertThat(identities.resolve("citizen", Map.of("preferred_username", "liu")))
+                .map(UserAccount::personId)
+                .contains(federated.pseudonym("citizen"));
+
+        accounts.put(List.of(linkedAccount("zhao", "s", false)));
+        assertThatThrownBy(() -> new AccountStore(directory)).hasMessageContaining("another account's providerSubject");
+    }
+
+    private static UserAccount linkedAccount(String name, String subject, boolean demo) {
+        return new UserAccount(name, "hash", "p-" + name, Map.of(), "amr", Set.of(Role.CLERK), Set.of(), demo, subject);
+    }
+
+    @Test
+    void providerIsNotAskedInClearAcrossTheNetwork() {
+        for (String issuer : List.of("http://id.example.org", "http://localhost.example.org", "http://localhost@x")) {
+            assertThatThrownBy(() -> forIssuer(issuer)).hasMessageContaining("https");
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package org.chancery.console.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.vaadin.flow.component.UI;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import org.chancery.engine.Engine;
+import org.chancery.engine.ShardRegistry;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.StaticApplicationContext;
+
+class UiChangeBroadcasterTest {
+
+    @Test
+    void shutdownWaitsForARunningReadAndStartsNoOther() throws Exception {
+        List<String> events = new CopyOnWriteArrayList<>();
+        UI page = new UI();
+        AutoCloseable nothing = () -> {};
+        try (UiChangeBroadcaster live = new UiChangeBroadcaster(stub(Engine.class, nothing), stub(ShardRegistry.class, List.of()))) {
+            live.runAsync(
+                    page,
+                    () -> {
+                        LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+                        return events.add("slow reading");
+                    },
+                    read -> {},
+                    failure -> {});
+            live.schedule(Duration.ofHours(1), () -> events.add("put off"));
+
+            live.onApplicationEvent(new ContextClosedEvent(new StaticApplicationContext()));
+            events.add("databases close");
+
+            live.runAsync(page, () -> events.add("late reading"), read -> {}, failure -> {});
+            live.schedule(Duration.ZERO, () -> events.add("late refresh"));
+            LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+        }
+        assertThat(events).containsExactly("slow reading", "databases close");
+    }
+
+    private static <T> T stub(Class<T> type, Object answer) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, given) -> answer));
+    }
+}
