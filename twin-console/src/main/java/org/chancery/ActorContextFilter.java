@@ -37,7 +37,6 @@ record ActorContextFilter(Filter delegate) implements Filter {
 
     /** Carries a checked servlet exception out of a lambda. */
     private static final class UncheckedServletException extends RuntimeException {
-        private static final long serialVersionUID = 1;
         private final ServletException cause;
 
         UncheckedServletException(ServletException cause) {

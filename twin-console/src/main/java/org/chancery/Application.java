@@ -70,7 +70,6 @@ import org.springframework.context.annotation.Import;
 @StyleSheet("console/workbench.css")
 public class Application implements AppShellConfigurator {
 
-    private static final long serialVersionUID = 1;
 
     @Override
     public void configurePage(AppShellSettings settings) {

@@ -27,7 +27,6 @@ final class CitySettingsStore implements ApplicationListener<ApplicationEnvironm
 
     /** Thrown outside demo mode, where simulated readings would stay in a production ledger permanently. */
     static final class SimulationNotAllowedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private SimulationNotAllowedException() {
             super(

@@ -29,7 +29,6 @@ public final class DataDirectory implements AutoCloseable {
     /** Thrown if another process holds the lock. */
     public static final class InUseException extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
 
         InUseException(Path directory) {
             super("The data directory " + directory + " is in use by another process; stop that one or choose another with"
@@ -40,7 +39,6 @@ public final class DataDirectory implements AutoCloseable {
     /** Thrown if the directory cannot be created or written, or is accessible to other users. */
     public static final class UnusableException extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
 
         UnusableException(Path directory, IOException cause) {
             this(directory, reason(cause), cause);

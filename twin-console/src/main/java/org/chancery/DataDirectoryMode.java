@@ -28,7 +28,6 @@ enum DataDirectoryMode {
 
     /** Thrown if the directory has a different mode; nothing was changed. */
     static final class MismatchException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private MismatchException(String problem, String advice) {
             super(problem + " Nothing was started or changed. " + advice);

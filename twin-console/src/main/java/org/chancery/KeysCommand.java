@@ -195,7 +195,6 @@ public final class KeysCommand {
 
     /** Thrown if the arguments are invalid. */
     private static final class UsageException extends Exception {
-        private static final long serialVersionUID = 1;
 
         UsageException(String argument) {
             super(argument);

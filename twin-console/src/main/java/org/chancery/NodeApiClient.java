@@ -44,7 +44,6 @@ final class NodeApiClient {
 
     /** Thrown if the node rejects a request; carries the node's error message. */
     static final class RejectedException extends Exception {
-        private static final long serialVersionUID = 1;
 
         RejectedException(String message) {
             super(message);

@@ -104,7 +104,6 @@ class NodeConfiguration {
 
     /** Thrown if a new log would be created on a nearly full disk. An existing log can still be read. */
     static final class DiskFullException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private DiskFullException(Path directory, DiskSpace disk) {
             super("The disk of " + directory + " is nearly full: " + disk.describe()
@@ -225,7 +224,6 @@ class NodeConfiguration {
 
     /** Thrown if the custom holiday calendars cannot be read. */
     static final class CalendarLoadException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private CalendarLoadException(RuntimeException cause) {
             super(
@@ -331,7 +329,6 @@ class NodeConfiguration {
 
     /** Thrown if the database password cannot be read. */
     static final class PasswordFileException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private PasswordFileException(Path file, Exception cause) {
             super(

@@ -68,7 +68,6 @@ final class StartupDiagnostics {
 
     /** Thrown if other machines could reach the demo. */
     static final class DemoExposedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private DemoExposedException(String address) {
             super("The demo's passwords are public, so it serves this machine only; server.address is "
@@ -153,7 +152,6 @@ final class StartupDiagnostics {
 
     /** Thrown if the console cannot listen on the configured address and port. */
     static final class InvalidPortException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private InvalidPortException(String message) {
             super(message + " Nothing was started or changed.");

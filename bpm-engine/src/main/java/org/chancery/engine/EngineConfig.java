@@ -300,7 +300,6 @@ public record EngineConfig(
 
         /** Thrown if the configured database cannot be used. The message gives the operator the cause and the fix. */
         final class UnusableException extends RuntimeException {
-            private static final long serialVersionUID = 1;
 
             private UnusableException(String message) {
                 super(message);

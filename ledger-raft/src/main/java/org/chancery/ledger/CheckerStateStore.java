@@ -27,7 +27,6 @@ public interface CheckerStateStore {
 
     /** The saved state and the log disagree, so one has changed since it was checked. Triggers a full replay. */
     final class StateMismatchException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
 
         public StateMismatchException(String message) {
             super(message);

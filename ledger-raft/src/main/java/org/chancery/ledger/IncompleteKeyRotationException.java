@@ -10,7 +10,6 @@ import java.util.TreeSet;
  */
 public final class IncompleteKeyRotationException extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
 
     private final TreeSet<String> replaced;
 

@@ -25,7 +25,6 @@ public record IngestConfig(Broker broker, Duration skew, int capacity) {
 
     /** Thrown if the broker cannot start with these settings. */
     public static final class InvalidSettingsException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         InvalidSettingsException(IllegalStateException cause) {
             super(

@@ -6,7 +6,6 @@ import org.chancery.engine.BacktestService.Reason;
 /** Aborts a simulation whose path cannot be determined. */
 final class UndecidedException extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
 
     final transient Uncertainty uncertainty;
 

@@ -125,7 +125,6 @@ final class LeaderForwarder {
 
     /** The leader did not respond, so it may or may not have executed the command. */
     private static final class NoResponseException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private final String target;
 

@@ -5,7 +5,6 @@ import java.util.Map;
 
 /** A bounded map that evicts the least recently used entry. */
 final class LruCache<K, V> extends LinkedHashMap<K, V> {
-    private static final long serialVersionUID = 1;
 
     private final int capacity;
 

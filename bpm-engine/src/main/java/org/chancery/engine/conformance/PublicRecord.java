@@ -48,7 +48,6 @@ record PublicRecord(long leaf, String kind, Instant time, String caseName, boole
 
     /** Thrown if a leaf is not a record of a supported version. */
     static final class UnreadableException extends Exception {
-        private static final long serialVersionUID = 1L;
 
         private final transient Set<String> cases;
 

@@ -8,7 +8,6 @@ final class DmnAnalysisBudget {
 
     /** Thrown when the budget is used up. */
     static final class ExhaustedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private ExhaustedException() {
             super(null, null, false, false);

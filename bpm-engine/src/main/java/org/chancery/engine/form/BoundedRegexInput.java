@@ -14,7 +14,6 @@ final class BoundedRegexInput implements CharSequence {
     private long remainingReads;
 
     private static final class BudgetExceededException extends RuntimeException {
-        private static final long serialVersionUID = 1;
     }
 
     private BoundedRegexInput(String text) {

@@ -42,7 +42,6 @@ final class ReachabilityGraph {
     /** Thrown by the constructor or a traversal when the {@link Budget} is exhausted. */
     static final class BudgetExceededException extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
     }
 
     private static final Set<String> PROPAGATING_TRIGGERS =

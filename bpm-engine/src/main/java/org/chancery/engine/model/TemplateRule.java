@@ -32,7 +32,6 @@ final class TemplateRule implements ModelRule {
 
     /** The message is the name of the missing or invalid property. */
     private static final class InvalidPropertyException extends Exception {
-        private static final long serialVersionUID = 1;
 
         InvalidPropertyException(String property) {
             super(property);

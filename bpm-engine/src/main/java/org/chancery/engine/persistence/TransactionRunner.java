@@ -89,7 +89,6 @@ public final class TransactionRunner {
     /** Forces a rollback, which needs an exception. The engine does not log this type as an error. */
     private static final class DryRunRollbackException extends BadUserRequestException {
 
-        private static final long serialVersionUID = 1;
 
         /** @param rejection null if the command succeeded */
         DryRunRollbackException(EngineException rejection) {

@@ -46,7 +46,6 @@ final class LedgerStateStore implements AutoCloseable {
 
     /** Thrown if the file was modified externally and no longer matches the ledger. */
     static final class TamperedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private TamperedException(String message) {
             super(message);
@@ -161,7 +160,6 @@ final class LedgerStateStore implements AutoCloseable {
 
     /** Thrown if a member's snapshot does not match the hash in the ledger. */
     static final class HashMismatchException extends IOException {
-        private static final long serialVersionUID = 1;
 
         private HashMismatchException() {
             super("its rows do not match the hash in the ledger");

@@ -16,7 +16,6 @@ final class OfflineDatabase {
 
     /** Thrown if a running node holds the PostgreSQL database. */
     private static final class InUseException extends SQLException {
-        private static final long serialVersionUID = 1;
     }
 
     private final EngineConfig.Database database;

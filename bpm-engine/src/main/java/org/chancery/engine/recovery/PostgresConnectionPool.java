@@ -151,7 +151,6 @@ final class PostgresConnectionPool extends HikariDataSource {
     /** Creates the pool's connections. Settings in the JDBC URL apply, except those that correctness depends on. */
     private static final class LockingDataSource extends PGSimpleDataSource {
 
-        private static final long serialVersionUID = 1;
 
         private final transient PostgresNodeLock lock;
 

@@ -47,7 +47,6 @@ final class PostgresNodeLock implements AutoCloseable {
 
     /** Thrown if another node holds the database, or connections of an ended session are still open. */
     static final class InUseException extends SQLException {
-        private static final long serialVersionUID = 1;
 
         private InUseException(SQLException cause) {
             super("the database is in use by another node or by stale connections", LOCK_NOT_AVAILABLE, cause);

@@ -14,7 +14,6 @@ import org.chancery.engine.ScenarioService.Reason;
 /** Thrown if a scenario step fails. */
 final class ScenarioStepException extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_REASONS = 20;
 
     private final transient List<Reason> reasons;

@@ -184,7 +184,6 @@ sealed interface JournalFrame {
 
     /** A frame has a valid checksum but invalid content. */
     final class MalformedFrameException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
 
         MalformedFrameException(String message) {
             super(message);

@@ -29,7 +29,6 @@ final class MembershipChangeApplier {
 
     /** The change cannot be applied. */
     static final class RejectedException extends Exception {
-        private static final long serialVersionUID = 1;
 
         private final transient Rejection rejection;
 

@@ -135,7 +135,6 @@ final class ProposalBatcher {
 
     /** A proposer of this entry has stopped waiting, so the entry must not enter the log. */
     static final class WithdrawnException extends StateMachineException {
-        private static final long serialVersionUID = 1;
 
         WithdrawnException() {
             super("a proposer no longer waits", false);

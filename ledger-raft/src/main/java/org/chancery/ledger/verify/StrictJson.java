@@ -25,7 +25,6 @@ final class StrictJson {
     record Number(String literal) {}
 
     private static final class SyntaxException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         SyntaxException(int position) {
             super("at " + position, null, false, false);

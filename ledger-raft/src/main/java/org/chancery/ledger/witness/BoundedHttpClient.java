@@ -31,7 +31,6 @@ final class BoundedHttpClient {
 
     /** The server sent an unusable response; other requests to it may still succeed. */
     static final class BadResponseException extends IOException {
-        private static final long serialVersionUID = 1;
 
         BadResponseException(String message) {
             super(message);

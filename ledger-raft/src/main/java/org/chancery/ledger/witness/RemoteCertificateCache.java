@@ -60,7 +60,6 @@ final class RemoteCertificateCache {
 
     /** A map that retains only its newest entries. */
     private static final class BoundedMap<T> extends LinkedHashMap<String, T> {
-        private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, T> eldest) {

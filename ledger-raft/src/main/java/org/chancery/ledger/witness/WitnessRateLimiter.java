@@ -21,7 +21,6 @@ final class WitnessRateLimiter {
     private final double perSecond;
     private final LongSupplier nanos;
     private final Map<String, Bucket> networks = new LinkedHashMap<>(MAX_NETWORKS, 0.75f, true) {
-        private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Bucket> eldest) {

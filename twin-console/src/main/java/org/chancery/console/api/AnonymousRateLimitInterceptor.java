@@ -26,7 +26,6 @@ class AnonymousRateLimitInterceptor implements HandlerInterceptor, WebMvcConfigu
 
     /** Thrown if the limit is exceeded; nothing was read. */
     static final class TooManyRequestsException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private final transient Duration retryAfter;
 

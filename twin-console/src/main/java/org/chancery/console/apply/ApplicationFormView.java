@@ -26,7 +26,6 @@ import org.chancery.engine.ModelService;
 @RolesAllowed("APPLICANT")
 public class ApplicationFormView extends AbstractConsoleView implements HasUrlParameter<String> {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

@@ -19,7 +19,6 @@ import org.chancery.engine.ModelService;
 @RolesAllowed("APPLICANT")
 public class ServiceCatalogueView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     public ServiceCatalogueView(Engine engine) {
         super("services.title");

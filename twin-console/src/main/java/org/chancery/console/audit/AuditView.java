@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
 @RolesAllowed({"AUDITOR", "ADMINISTRATOR"})
 public class AuditView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final Logger LOG = LoggerFactory.getLogger(AuditView.class);
 
     private final transient AuditRunner audit;

@@ -22,7 +22,6 @@ import org.chancery.engine.IntegrityService;
 /** Shows the progress of the background integrity scan and the differing cells, and offers to restore them. */
 class IntegrityPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient IntegrityService integrity;
     private final transient ErrorMessages errors;

@@ -25,7 +25,6 @@ import org.chancery.engine.BacktestService.Verdict;
 /** Lists the changed and undecided cases, with their values before and after. */
 class BacktestCaseList extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 20;
 
     private final transient BacktestFormatter formatter;

@@ -16,7 +16,6 @@ import org.chancery.engine.BacktestService;
 /** A form for selecting the past cases to backtest. */
 class BacktestOptionsForm extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final String ALL_TIME = "0";
 
     /** @param days number of days to look back; 0 for no limit */

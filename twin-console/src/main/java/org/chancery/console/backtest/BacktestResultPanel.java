@@ -21,7 +21,6 @@ import org.chancery.engine.BacktestService.Run;
 /** Shows the full result of a finished backtest. */
 class BacktestResultPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_ROWS = 50;
 
     /** @param justFinished whether the run has just finished while the user was watching */

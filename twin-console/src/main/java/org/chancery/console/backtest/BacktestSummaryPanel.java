@@ -13,7 +13,6 @@ import org.chancery.engine.BacktestService.Verdict;
 /** Summarises a backtest in one sentence and five counts. */
 public class BacktestSummaryPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     public BacktestSummaryPanel(Summary summary) {
         this(summary, Optional.empty());

@@ -30,7 +30,6 @@ import org.chancery.engine.EngineException;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class BacktestView extends AbstractDraftView {
 
-    private static final long serialVersionUID = 1;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
     private final transient Clock clock;

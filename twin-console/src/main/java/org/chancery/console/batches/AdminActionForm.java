@@ -17,7 +17,6 @@ import org.chancery.engine.ProcessAdminService.Reason;
 /** A form for one operator action: describes its effect, asks for a reason and shows errors without losing input. */
 public class AdminActionForm extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ProcessAdminContext context;
     private final H2 heading;

@@ -27,7 +27,6 @@ import org.chancery.engine.ProcessAdminService.BatchControl;
 /** Shows a batch as it runs. Only changed parts are redrawn, so that buttons do not vanish during a click. */
 class BatchPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_FAILURES = 200;
 
     private final transient ProcessAdminContext context;

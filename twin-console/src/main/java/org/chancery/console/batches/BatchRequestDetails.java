@@ -10,7 +10,6 @@ import org.chancery.engine.ProcessAdminService.Request;
 /** Describes a batch request, in the same way before and after it is started. */
 class BatchRequestDetails extends KeyValueList {
 
-    private static final long serialVersionUID = 1;
 
     BatchRequestDetails(ProcessAdminContext context, Request request, String service, Locale locale) {
         addItem(getTranslation("batch.act"), getTranslation("batch.act." + request.act()));

@@ -25,7 +25,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed({"PROCESS_OPERATOR", "AUDITOR", "ADMINISTRATOR"})
 public class BatchesView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ProcessAdminContext context;
     private final Div content = new Div();

@@ -13,7 +13,6 @@ import org.chancery.engine.CaseService;
 /** Shows the data entered and decided in a case, as far as the user may see it. */
 class CaseFieldsPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ModelTextCache texts;
 

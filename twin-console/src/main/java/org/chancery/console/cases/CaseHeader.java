@@ -13,7 +13,6 @@ import org.chancery.engine.ShardRegistry;
 /** Shows a case's title, public status and dates. */
 class CaseHeader extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ShardRegistry shards;
     private final transient DateTimeFormats time;

@@ -28,7 +28,6 @@ import org.chancery.engine.Engine;
  */
 class CaseHistoryList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** URL parameter that selects the case's state after a given entry. */
     static final String AT_PARAMETER = "at";

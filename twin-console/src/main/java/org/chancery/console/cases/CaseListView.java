@@ -32,7 +32,6 @@ import org.chancery.engine.ShardRegistry;
 @PermitAll
 public class CaseListView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 25;
 
     private final transient Engine engine;

@@ -20,7 +20,6 @@ import org.chancery.engine.EngineException;
 /** Shows the model, current position and history of a task's case next to the task. Refreshes automatically. */
 public class CaseProgressPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

@@ -20,7 +20,6 @@ import org.chancery.engine.UserTaskService;
 /** Describes a case's current steps and links to the user's tasks in it. */
 class CaseStatusPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ModelTextCache texts;
 

@@ -6,7 +6,6 @@ import org.chancery.engine.CaseService;
 /** A tag that shows a case's public status. */
 public class CaseStatusTag extends Span {
 
-    private static final long serialVersionUID = 1;
 
     public CaseStatusTag(CaseService.Status status) {
         addClassNames(

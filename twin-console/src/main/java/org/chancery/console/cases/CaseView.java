@@ -41,7 +41,6 @@ import org.chancery.engine.UserTaskService;
 @PermitAll
 public class CaseView extends AbstractConsoleView implements HasUrlParameter<String> {
 
-    private static final long serialVersionUID = 1;
 
     /** Selects the current state of a case. */
     static final long NOW = -1;

@@ -18,7 +18,6 @@ import org.chancery.ledger.CheckerFailure;
 /** Shows, per witness, how far it has cosigned the log and checked a case, and when. */
 class CaseWitnessTable extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DateTimeFormats time;
 

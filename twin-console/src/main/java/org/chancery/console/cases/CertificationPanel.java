@@ -18,7 +18,6 @@ import org.chancery.ledger.CertificationStatus;
 /** Shows a case's certification: the signatures with their times, the findings and who recorded them. */
 class CertificationPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DateTimeFormats time;
 

@@ -23,7 +23,6 @@ import org.chancery.engine.DecisionReevaluation;
 /** A button that re-evaluates a recorded decision, and the result. */
 class DecisionRerunPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient Map<String, String> texts;

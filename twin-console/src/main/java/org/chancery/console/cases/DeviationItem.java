@@ -23,7 +23,6 @@ import org.chancery.ledger.TextSanitizer;
 /** Shows one finding of a case. Authorised users can propose a reason for it or confirm another user's proposal. */
 class DeviationItem extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** State shared by all items of a case. */
     record Context(

@@ -17,7 +17,6 @@ import org.chancery.engine.CaseService;
 /** Lists the manual interventions in a case, newest first, each with its ledger entry. */
 public class InterventionHistory extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** @param steps the case's full history */
     public InterventionHistory(

@@ -19,7 +19,6 @@ import org.chancery.engine.RatingService;
 /** Shows the rated case next to the follow-up of a poor rating. Hidden if the engine withholds it from the user. */
 public class RatedCasePanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient RatingService ratings;
     private final transient ModelTextCache texts;

@@ -30,7 +30,6 @@ import org.chancery.engine.EngineException.ModelRefused.Finding;
  */
 public class CheckResultList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** A malicious file can have tens of thousands of findings. */
     private static final int MAX_PER_FILE = 200;

@@ -21,7 +21,6 @@ import org.chancery.engine.EngineException;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftChecksView extends AbstractDraftView {
 
-    private static final long serialVersionUID = 1;
 
     public DraftChecksView(WorkbenchContext context) {
         super(DraftTab.CHECKS, context);

@@ -21,7 +21,6 @@ import org.chancery.twin.CityVocabulary;
 /** Shows the evidence captured when an alert was raised, but only if it still matches the hash in the ledger. */
 class AlertEvidencePanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_SERIES = 3;
     private static final int MAX_LISTED = 8;
 

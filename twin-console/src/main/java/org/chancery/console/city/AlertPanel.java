@@ -22,7 +22,6 @@ import org.chancery.engine.EngineException;
 /** Shows an alert: the measurement, the available actions, its history and its captured evidence. */
 class AlertPanel extends CityDetailPanel {
 
-    private static final long serialVersionUID = 1;
     private static final List<String> SILENCE_DURATIONS = List.of("PT15M", "PT1H", "PT8H", "PT24H", "PT72H");
     private static final int MAX_MEMBERS = 12;
 

@@ -25,7 +25,6 @@ import org.chancery.twin.DigitalTwin;
 /** Shows the triggering readings and the files of a city case, next to it and its tasks. Hidden for other cases. */
 public class CaseEvidencePanel extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_LISTED = 8;
 
     private final transient Optional<DigitalTwin> twin;

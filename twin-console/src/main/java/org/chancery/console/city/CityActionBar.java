@@ -19,7 +19,6 @@ import org.chancery.twin.CityVocabulary;
 /** A row of buttons for the operator's actions on the selected item. Each replaces the row with its form. */
 class CityActionBar extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MANUAL_PRIORITY = 3;
 
     /**

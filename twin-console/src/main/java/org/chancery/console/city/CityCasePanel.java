@@ -25,7 +25,6 @@ import org.chancery.twin.DeviceCommand;
 /** Shows a city case at the selected time: its tokens, device commands and effect. */
 class CityCasePanel extends CityDetailPanel {
 
-    private static final long serialVersionUID = 1;
 
     private final DiffingContainer details = new DiffingContainer("city-part");
     private final Div diagramArea = CityViewModel.box("diagram-place");

@@ -11,7 +11,6 @@ import org.chancery.twin.SensorReading;
 /** A chart, hidden from screen readers. Callers must also provide its content as text. */
 class CityChart extends ClientRenderedComponent {
 
-    private static final long serialVersionUID = 1;
 
     record Series(String name, List<Point> points) {
 

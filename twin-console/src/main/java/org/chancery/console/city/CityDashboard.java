@@ -14,7 +14,6 @@ import org.chancery.engine.AlertService.Alert;
 /** Lays out and updates the components of the city dashboard. */
 class CityDashboard extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient CityContext context;
     private final CityHeader header;

@@ -14,7 +14,6 @@ import org.chancery.console.city.CityViewLocation.Param;
 /** The sidebar for the selected item. One is created per selection and redrawn whenever the city changes. */
 abstract class CityDetailPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     final transient CityContext context;
     private final DiffingContainer breadcrumbs = new DiffingContainer("city-way");

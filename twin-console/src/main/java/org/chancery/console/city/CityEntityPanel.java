@@ -26,7 +26,6 @@ import org.chancery.twin.CityVocabulary;
 /** Shows a district, road or device: its state, related entities, alerts and cases. */
 class CityEntityPanel extends CityDetailPanel {
 
-    private static final long serialVersionUID = 1;
 
     /** Larger groups are shown as a count that links to the table. */
     private static final int MAX_LISTED_PER_TYPE = 5;

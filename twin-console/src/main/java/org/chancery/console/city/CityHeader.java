@@ -19,7 +19,6 @@ import org.chancery.twin.IngestService;
 /** The header above the map: data source, data quality warnings, and layer and view selection. */
 class CityHeader extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** Most devices report once a minute. */
     private static final Duration STALE_AFTER = Duration.ofMinutes(2);

@@ -20,7 +20,6 @@ import org.chancery.twin.CityVocabulary;
 @JsModule("./city/libraries.js")
 class CityMapComponent extends ClientRenderedComponent {
 
-    private static final long serialVersionUID = 1;
 
     /** Limit per kind of pin; the table lists everything. */
     private static final int MAX_PINS = 60;

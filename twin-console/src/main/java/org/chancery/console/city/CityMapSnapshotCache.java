@@ -109,7 +109,6 @@ class CityMapSnapshotCache {
 
     private static <K, V> Map<K, V> lruMap(int capacity) {
         return new LinkedHashMap<>(capacity, 1, true) {
-            private static final long serialVersionUID = 1;
 
             @Override
             protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {

@@ -15,7 +15,6 @@ import org.chancery.twin.CityVocabulary;
 /** Shows six key city metrics, each linked to its details. */
 class CityMetricsBar extends DiffingContainer {
 
-    private static final long serialVersionUID = 1;
     private static final String NONE = "–";
 
     CityMetricsBar() {

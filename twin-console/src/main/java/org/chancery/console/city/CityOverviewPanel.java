@@ -22,7 +22,6 @@ import org.chancery.twin.CityVocabulary;
 /** The sidebar next to the map: the most urgent alerts, open cases and a comparison of districts. */
 class CityOverviewPanel extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_ALERTS = 6;
     private static final int MAX_CASES = 4;
     private static final int MAX_EFFECTS = 3;

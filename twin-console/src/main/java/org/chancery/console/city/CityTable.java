@@ -29,7 +29,6 @@ class CityTable extends Section {
 
     static final String CASE = "case";
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 20;
 
     /** @param cells supplies the link, condition and value; called only for visible rows */

@@ -19,7 +19,6 @@ import org.chancery.console.shell.LabelledField;
 /** Selects the time for the map, alerts, cases and ledger, with a link back to live mode. */
 class CityTimeBar extends Section {
 
-    private static final long serialVersionUID = 1;
 
     /** The slider's maximum range; other times must be typed. */
     private static final Duration MAX_SPAN = Duration.ofHours(24);
@@ -29,7 +28,6 @@ class CityTimeBar extends Section {
 
     private final DiffingContainer live = new DiffingContainer("city-live");
     private final ClientRenderedComponent slider = new ClientRenderedComponent("slider") {
-        private static final long serialVersionUID = 1;
     };
     private final LabelledField input;
     private final DiffingContainer ledger = new DiffingContainer("city-height");

@@ -29,7 +29,6 @@ import org.chancery.engine.EngineException;
 @RolesAllowed({"CITY_OPERATOR", "ANALYST", "AUDITOR", "ADMINISTRATOR"})
 public class CityView extends AbstractConsoleView implements AfterNavigationObserver {
 
-    private static final long serialVersionUID = 1;
 
     /** Readings arrive constantly, so they are polled. Alerts and cases appear immediately. */
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);

@@ -8,7 +8,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** An element rendered by a JavaScript module in {@code console/city}. Only changed state is sent to it. */
 abstract class ClientRenderedComponent extends HtmlComponent {
 
-    private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final String module;

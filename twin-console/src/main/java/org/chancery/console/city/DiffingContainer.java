@@ -14,7 +14,6 @@ class DiffingContainer extends Div {
     /** An element is never patched into one with another key, so a link's target cannot change during a click. */
     static final String KEY = "data-of";
 
-    private static final long serialVersionUID = 1;
 
     DiffingContainer(String className) {
         setClassName(className);

@@ -14,7 +14,6 @@ import org.chancery.twin.CityVocabulary;
 /** Explains and counts a layer's markers. Each entry links to the matching table rows. */
 class MapLegend extends DiffingContainer {
 
-    private static final long serialVersionUID = 1;
 
     MapLegend() {
         super("city-legend");

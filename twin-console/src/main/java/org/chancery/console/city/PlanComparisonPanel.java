@@ -24,7 +24,6 @@ import org.chancery.twin.CityVocabulary;
 /** Simulates each plan's effect on a corridor, starting from the present. The plan is then chosen in a case. */
 class PlanComparisonPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final Duration HORIZON = Duration.ofMinutes(15);
 
     private final transient CityContext context;

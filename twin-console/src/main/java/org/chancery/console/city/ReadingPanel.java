@@ -18,7 +18,6 @@ import org.chancery.twin.SensorReading;
 /** Shows one reading and offers a proof that a third party can verify independently. */
 class ReadingPanel extends CityDetailPanel {
 
-    private static final long serialVersionUID = 1;
 
     private final DiffingContainer content = new DiffingContainer("city-part");
     private transient Optional<TwinReadModel.Proof> proof = Optional.empty();

@@ -42,7 +42,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed("SUPERVISOR")
 public class DeadlinesView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 25;
 
     private final transient SlaPanelFactory slaPanels;

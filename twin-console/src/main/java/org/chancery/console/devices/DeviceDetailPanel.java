@@ -22,7 +22,6 @@ import org.chancery.twin.SensorReading;
 /** Shows one device: its status, key actions, households and faults. */
 class DeviceDetailPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DeviceViewContext context;
     private final Div details = new Div();

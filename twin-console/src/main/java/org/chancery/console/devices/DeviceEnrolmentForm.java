@@ -13,7 +13,6 @@ import org.chancery.engine.EngineException.NotPermitted;
 /** Enrols as many devices as fit in one record. It never replaces an active device's key; the device page does that. */
 class DeviceEnrolmentForm extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final Pattern SEPARATOR = Pattern.compile("(?U)[\\s,;，；、]+");
 
     private final transient DeviceViewContext context;

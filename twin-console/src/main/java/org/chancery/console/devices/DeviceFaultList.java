@@ -15,7 +15,6 @@ import org.chancery.twin.IngestFault;
 /** Lists and explains the message faults of one device or of all devices, newest first. */
 class DeviceFaultList extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final int DEVICE_LIMIT = 50;
     private static final int OVERVIEW_LIMIT = 10;
     private static final Instant MAX_TIME = Instant.parse("9999-01-01T00:00:00Z");

@@ -15,7 +15,6 @@ import org.chancery.engine.DeviceService.Device;
 /** A searchable, paged list of enrolled and revoked devices. */
 class DeviceList extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 20;
 
     private final transient DeviceViewContext context;

@@ -29,7 +29,6 @@ import org.springframework.beans.factory.ObjectProvider;
 @RolesAllowed({"ADMINISTRATOR", "CITY_OPERATOR", "AUDITOR"})
 public class DevicesView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     /** The queue length changes without a commit, so it is polled. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);

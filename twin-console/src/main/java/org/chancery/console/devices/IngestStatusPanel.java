@@ -13,7 +13,6 @@ import org.chancery.twin.IngestService.Status;
 /** Shows whether this node accepts device messages, and its backlog. */
 class IngestStatusPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DeviceViewContext context;
     private final Div warningArea = new Div();

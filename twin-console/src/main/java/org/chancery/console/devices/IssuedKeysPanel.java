@@ -12,7 +12,6 @@ import org.chancery.console.shell.MessageBanner;
 /** Shows newly issued keys once. The download is embedded in the page, so no server URL exposes it. */
 class IssuedKeysPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_LINES = 8;
 
     IssuedKeysPanel(DeviceViewContext context, Map<String, String> keys) {

@@ -19,7 +19,6 @@ import tools.jackson.databind.json.JsonMapper;
 @JsModule("./diagram/chancery-diagram.js")
 public class BpmnViewer extends Component {
 
-    private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final String ELEMENT = "element.";
     private static final Pattern LAID_OUT = Pattern.compile("<([\\w.-]+:)?BPMNPlane\\b");

@@ -20,7 +20,6 @@ public class DecisionTableViewer extends Div {
     /** Larger tables are truncated, with a note. */
     private static final int MAX_CELLS = 10_000;
 
-    private static final long serialVersionUID = 1;
     private static final List<String> POLICIES =
             List.of("UNIQUE", "FIRST", "ANY", "PRIORITY", "COLLECT", "RULE ORDER", "OUTPUT ORDER");
     private static final List<String> AGGREGATIONS = List.of("SUM", "MIN", "MAX", "COUNT");

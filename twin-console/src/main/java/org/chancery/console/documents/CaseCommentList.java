@@ -24,7 +24,6 @@ import org.chancery.engine.DocumentService.State;
 /** Lists a case's comments, oldest first, with a field for adding one. */
 class CaseCommentList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private static final String ID = "comment-text";
 

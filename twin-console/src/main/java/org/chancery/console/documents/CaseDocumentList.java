@@ -20,7 +20,6 @@ import org.chancery.engine.DocumentService.State;
 /** Lists a case's documents as links, with an upload field. */
 class CaseDocumentList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DocumentPanelFactory context;
     private final String number;

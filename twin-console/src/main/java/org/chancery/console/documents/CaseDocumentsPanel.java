@@ -12,7 +12,6 @@ import org.chancery.engine.DocumentService.DocumentSet;
 /** Shows a case's documents and comments. Only changed lists are redrawn, which preserves the user's input. */
 class CaseDocumentsPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DocumentPanelFactory context;
     private final String number;

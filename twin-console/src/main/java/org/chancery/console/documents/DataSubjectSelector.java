@@ -12,7 +12,6 @@ import org.chancery.engine.DocumentService.Party;
 /** Lets an author select the data subjects of a document or comment, whose erasure also erases it. */
 class DataSubjectSelector extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final String question;
     private final String hint;

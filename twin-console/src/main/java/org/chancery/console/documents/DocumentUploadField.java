@@ -30,7 +30,6 @@ import org.springframework.http.HttpStatus;
 @Tag("chancery-upload")
 class DocumentUploadField extends Component implements HasComponents {
 
-    private static final long serialVersionUID = 1;
 
     private static final String ID = "document-file";
 

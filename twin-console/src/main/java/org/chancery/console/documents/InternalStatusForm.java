@@ -9,7 +9,6 @@ import org.chancery.engine.DocumentService.InternalStatus;
 /** Shows and changes a case's internal status in the user's organisation. */
 class InternalStatusForm extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final SelectWithButton select;
     private InternalStatus shown;

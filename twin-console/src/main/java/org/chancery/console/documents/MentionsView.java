@@ -24,7 +24,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed("CLERK")
 public class MentionsView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient DocumentPanelFactory context;
     private final ActionFeedback feedback;

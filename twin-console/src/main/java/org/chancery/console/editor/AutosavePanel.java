@@ -20,7 +20,6 @@ import org.chancery.engine.ModelFiles;
 /** Saves each change. Rejected changes are retained and shown with the error until they are saved or discarded. */
 class AutosavePanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Runnable onSaved;

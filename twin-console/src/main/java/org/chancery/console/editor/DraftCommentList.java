@@ -23,7 +23,6 @@ import org.chancery.engine.EngineException;
 /** Lists a file's comments, unresolved ones first, with a form for commenting on the selected element. */
 class DraftCommentList extends EditorAnnotationList {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Predicate<Runnable> executor;

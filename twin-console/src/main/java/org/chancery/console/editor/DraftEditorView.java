@@ -26,7 +26,6 @@ import org.chancery.engine.ModelFiles;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftEditorView extends AbstractDraftView implements BeforeLeaveObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final Div workspace = new Div();
     private final EditorToolbar bar;

@@ -20,7 +20,6 @@ import tools.jackson.databind.json.JsonMapper;
 @JsModule("./editor/chancery-file-editors.js")
 abstract class DraftFileEditor extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final String MESSAGE_BUNDLE = "org.chancery.console.editor.files";
 
     private final String kind;
@@ -150,7 +149,6 @@ abstract class DraftFileEditor extends Div {
 
     private final class ClientBridge extends Component {
 
-        private static final long serialVersionUID = 1;
 
         ClientBridge(Element element) {
             super(element);

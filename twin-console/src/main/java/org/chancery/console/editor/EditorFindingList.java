@@ -25,7 +25,6 @@ import org.chancery.engine.ModelFiles;
 /** Lists a file's check results. Checks run in the background, one at a time, and skip intermediate saves. */
 class EditorFindingList extends EditorAnnotationList {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_LISTED = 200;
 
     private final transient WorkbenchContext context;

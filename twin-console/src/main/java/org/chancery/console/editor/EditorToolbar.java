@@ -18,7 +18,6 @@ import org.chancery.console.shell.LabelledField;
 /** The toolbar above the editor: selects, adds and removes files, and shows the save status. */
 class EditorToolbar extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final List<String> SUFFIXES = List.of(".bpmn", ".dmn", ".form", ".properties");
 
     private final transient Consumer<String> onSelect;

@@ -12,7 +12,6 @@ import org.chancery.engine.ModelFiles;
 @NpmPackage(value = "@bpmn-io/form-js-editor", version = "1.23.0")
 final class FormEditor extends DraftFileEditor {
 
-    private static final long serialVersionUID = 1;
     private static final Pattern SUBJECT = Pattern.compile("\"subject\"\\s*:\\s*\"(?!each\")(\\w{1,64})\"");
 
     FormEditor() {

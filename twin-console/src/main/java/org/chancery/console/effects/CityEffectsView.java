@@ -28,7 +28,6 @@ import org.springframework.beans.factory.ObjectProvider;
 @AnonymousAllowed
 public class CityEffectsView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_EFFECTS = 100;
 
     public CityEffectsView(Engine engine, ObjectProvider<DigitalTwin> twins, DateTimeFormats time, ErrorMessages errors) {

@@ -10,7 +10,6 @@ import org.chancery.engine.ErasureService.AffectedDocument;
 /** Previews the documents and comments that an erasure would remove, before it is requested or confirmed. */
 class AffectedDocumentsPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     AffectedDocumentsPanel(List<AffectedDocument> documents, ErasureFormatter formatter) {
         addClassName("papers-at-stake");

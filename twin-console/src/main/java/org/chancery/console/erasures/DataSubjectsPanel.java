@@ -22,7 +22,6 @@ import org.chancery.engine.ErasureService.DataSubject;
 /** Lists a case's data subjects and offers to request the erasure of each, after showing any holds. */
 class DataSubjectsPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient ErrorMessages errors;

@@ -18,7 +18,6 @@ import org.chancery.engine.HouseholdService;
 /** Shows an erasure's subject and status, and lets the data officer decide on it if permitted. */
 class ErasureDecisionPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ErrorMessages errors;
     private final transient Progress erasure;

@@ -14,7 +14,6 @@ import org.chancery.engine.ErasureService.LegalBasis;
 /** Lets an officer choose a reason and request an erasure, then opens the request. */
 class ErasureRequestBar extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** @param request creates the request and returns its id */
     ErasureRequestBar(List<LegalBasis> reasons, String label, ErrorMessages errors, Function<LegalBasis, String> request) {

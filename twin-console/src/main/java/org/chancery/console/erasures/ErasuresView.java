@@ -46,7 +46,6 @@ import org.springframework.beans.factory.ObjectProvider;
 @RolesAllowed("DATA_OFFICER")
 public class ErasuresView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private static final Comparator<Progress> WAITING_THEN_NEWEST = Comparator.comparing(
                     (Progress erasure) -> erasure.state() != State.REQUESTED)

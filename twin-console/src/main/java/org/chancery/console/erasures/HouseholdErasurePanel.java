@@ -26,7 +26,6 @@ import org.chancery.twin.DigitalTwin;
 /** Lists a device's households and offers to request the erasure of each. Readings are never shown. */
 class HouseholdErasurePanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private static final List<LegalBasis> REASONS = Stream.of(LegalBasis.values())
             .filter(reason -> reason != LegalBasis.RETENTION_ENDED)

@@ -24,7 +24,6 @@ import org.chancery.engine.HouseholdService.Tenancy;
 /** Lists a device's households and lets authorised users record a new one. */
 public class TenancyList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient HouseholdService households;
     private final transient Actor actor;

@@ -19,7 +19,6 @@ import org.chancery.ledger.LedgerException;
 /** A form with a submit button and an error summary that links to the fields. Input is preserved on any outcome. */
 public class FormPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final Div feedback = new Div();
     private final CaseForm form = new CaseForm();

@@ -27,7 +27,6 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("chancery-draft")
 public class TaskDraftControl extends Component implements HasComponents {
 
-    private static final long serialVersionUID = 1;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 

@@ -39,7 +39,6 @@ import org.chancery.engine.UserTaskService;
 @Tag("dialog")
 class BulkActionDialog extends HtmlContainer {
 
-    private static final long serialVersionUID = 1;
 
     /** Maximum number of rejected tasks listed per reason. */
     private static final int MAX_LISTED_PER_REASON = 200;

@@ -16,7 +16,6 @@ import org.chancery.engine.InboxService;
 /** Lists the matching cases below the task search results, including ended cases and those at other departments. */
 final class CaseSearchResults extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient InboxService inboxService;
     private final transient InboxFormatter formatter;

@@ -23,7 +23,6 @@ import org.chancery.engine.InboxService.Step;
 /** Filters the list by service, step and case data, and sorts it. Changes take effect only when applied. */
 class InboxFilterForm extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private record ConditionField(String column, Operator test, LabelledField field) {}
 

@@ -19,7 +19,6 @@ import org.chancery.engine.InboxService.Scope;
 /** Links to the default lists, jurisdictions and saved filters, each with its task count. */
 class InboxQuickFilters extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private record FilterCounter(Filter filter, Span count) {}
 

@@ -36,7 +36,6 @@ class InboxTaskList extends Div {
 
     static final int PAGE_SIZE = 25;
 
-    private static final long serialVersionUID = 1;
 
     /** Callbacks to the enclosing view. */
     interface Listener {

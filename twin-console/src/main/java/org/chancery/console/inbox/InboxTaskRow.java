@@ -15,7 +15,6 @@ import org.chancery.engine.UserTaskService;
 /** One row of the task list. Updates never change its height, so the rows below do not move. */
 class InboxTaskRow extends ListItem {
 
-    private static final long serialVersionUID = 1;
 
     private final transient InboxFormatter formatter;
     private final transient TaskPanelFactory panels;

@@ -17,7 +17,6 @@ import org.chancery.engine.InboxService.Scope;
 /** The controls that select a list: search, quick links, and collapsible forms to filter, sort and save. */
 class InboxToolbar extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient InboxService inboxService;
     private final transient InboxFormatter formatter;

@@ -44,7 +44,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed({"CLERK", "SUPERVISOR", "APPLICANT"})
 public class InboxView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient InboxService inboxService;

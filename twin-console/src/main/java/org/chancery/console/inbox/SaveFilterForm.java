@@ -19,7 +19,6 @@ import org.chancery.engine.InboxService.SavedFilter;
 /** Saves the current filter and sort order for the user or a department, and removes saved filters. */
 class SaveFilterForm extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient InboxFormatter formatter;
     private final transient ErrorMessages errors;

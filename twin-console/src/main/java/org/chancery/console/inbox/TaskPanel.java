@@ -21,7 +21,6 @@ import org.chancery.engine.UserTaskService;
 /** Shows one task with its subject, assignee and form. Only the assignee can fill in the form. */
 class TaskPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** Notified when the task changes or is finished. */
     interface Listener {

@@ -29,7 +29,6 @@ import org.chancery.engine.ProcessAdminService.Source;
 /** Shows one incident cause: the failure, the operators' note and its incidents, to retry singly or all at once. */
 class IncidentCausePanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_LISTED = 50;
 
     private final transient ProcessAdminContext context;

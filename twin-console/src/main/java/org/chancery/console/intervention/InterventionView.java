@@ -37,7 +37,6 @@ import org.chancery.engine.ProcessAdminService.Variable;
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class InterventionView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private record ViewState(ExecutionState caseState, List<CaseService.Step> steps) {}
 

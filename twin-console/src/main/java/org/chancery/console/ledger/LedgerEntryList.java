@@ -26,7 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** A page of ledger entries, newest first. Each expands to show its public part, which names no person. */
 class LedgerEntryList extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 20;
     /** The size to which the list may grow through live updates. */
     private static final int MAX_ENTRIES = 200;

@@ -42,7 +42,6 @@ import tools.jackson.databind.JsonNode;
 @PermitAll
 public class LedgerView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ShardRegistry shards;
     private final transient ModelTextCache texts;

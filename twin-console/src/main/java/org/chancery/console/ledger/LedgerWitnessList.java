@@ -25,7 +25,6 @@ import org.chancery.ledger.WitnessService;
 /** Lists the log's witnesses, with how far each has cosigned it and each one's conformance statement. */
 class LedgerWitnessList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** More would push the entries off the screen; the signed statement lists them all. */
     private static final int MAX_FINDINGS = 20;

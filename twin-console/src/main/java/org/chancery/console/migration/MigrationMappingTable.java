@@ -16,7 +16,6 @@ import org.chancery.engine.ProcessAdminService.Request;
 /** Lists each element with waiting cases, its migration target and any obstacle. */
 class MigrationMappingTable extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ProcessAdminContext context;
     private final transient Request request;

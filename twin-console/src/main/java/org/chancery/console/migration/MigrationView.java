@@ -36,7 +36,6 @@ public class MigrationView extends AbstractConsoleView implements BeforeEnterObs
 
     static final String ROUTE = "versions/migration";
 
-    private static final long serialVersionUID = 1;
 
     private final transient ProcessAdminContext context;
     private final H1 title = new H1();

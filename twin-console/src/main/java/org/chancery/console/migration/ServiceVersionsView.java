@@ -32,7 +32,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed({"PROCESS_OPERATOR", "ADMINISTRATOR"})
 public class ServiceVersionsView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ProcessAdminContext context;
     private final Div feedback = new Div();

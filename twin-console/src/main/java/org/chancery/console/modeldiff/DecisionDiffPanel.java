@@ -14,7 +14,6 @@ import org.chancery.engine.DecisionModel;
 /** Shows one revision of a file's decisions, changed ones first, with rows, columns and cells highlighted. */
 class DecisionDiffPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_DECISIONS = 20;
 
     DecisionDiffPanel(String dmn, DiffSide side, List<Change> changes) {

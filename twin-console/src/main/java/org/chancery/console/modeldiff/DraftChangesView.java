@@ -17,7 +17,6 @@ import org.chancery.engine.ModelRevisionRef;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftChangesView extends AbstractDraftView {
 
-    private static final long serialVersionUID = 1;
 
     public DraftChangesView(WorkbenchContext context) {
         super(DraftTab.CHANGES, context);

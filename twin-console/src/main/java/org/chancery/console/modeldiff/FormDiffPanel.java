@@ -17,7 +17,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Shows the grouped fields of one revision of a form. Changed fields are highlighted and show their rules. */
 class FormDiffPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final int MAX_FIELDS = 500;
 

@@ -15,7 +15,6 @@ import org.chancery.engine.ModelDiffService.Change;
 /** Lists changes with their severity in the given order, or states that there are none. */
 public class ModelChangeList extends Div {
 
-    private static final long serialVersionUID = 1;
 
     public ModelChangeList(List<Change> changes) {
         this(changes, Optional.empty());

@@ -14,7 +14,6 @@ import org.chancery.engine.ModelRevisionRef;
 /** Compares two revisions: change counts by severity, the list of changes and the files side by side. */
 class ModelDiffPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /**
      * @param severity the name of the severity to list; any other value lists all

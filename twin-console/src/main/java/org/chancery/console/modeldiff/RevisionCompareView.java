@@ -20,7 +20,6 @@ import org.chancery.engine.ModelRevisionRef;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class RevisionCompareView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
 

@@ -17,7 +17,6 @@ import org.chancery.engine.ModelRevisionRef;
 /** Selects the revisions to compare and offers a link for sharing the comparison. */
 class RevisionSelector extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /**
      * @param bothSelectable whether the later revision can also be selected

@@ -10,7 +10,6 @@ import java.util.stream.IntStream;
 /** Shows the lines missing from the other revision, with context, or all lines if none are missing. */
 class TextDiffPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int CONTEXT_LINES = 2;
     private static final int MAX_LINES = 400;
     private static final int MAX_LINE_LENGTH = 2_000;

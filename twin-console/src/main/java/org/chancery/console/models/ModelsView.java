@@ -34,7 +34,6 @@ import org.chancery.engine.ModelService;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR"})
 public class ModelsView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final int SHORT_HASH_LENGTH = 16;
 
     private final transient Engine engine;

@@ -19,7 +19,6 @@ import org.chancery.ledger.ClusterMembership;
 /** A form for proposing a membership change: add or rekey a node, remove one, or both; or change a role, or upgrade. */
 class MembershipChangeForm extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient NodesView.Context context;
     private final Div feedback = new Div();

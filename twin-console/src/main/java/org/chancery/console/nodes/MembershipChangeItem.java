@@ -15,7 +15,6 @@ import org.chancery.engine.ClusterNodeService;
 /** Shows one membership change with its proposer, and lets the user decide on it if permitted. */
 class MembershipChangeItem extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient NodesView.Context context;
     private final transient ClusterNodeService.ChangeRequest change;

@@ -35,7 +35,6 @@ import org.chancery.ledger.ClusterMembership;
 @RolesAllowed({"ADMINISTRATOR", "AUDITOR"})
 public class NodesView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient Context context;

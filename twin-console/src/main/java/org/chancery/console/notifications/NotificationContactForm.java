@@ -18,7 +18,6 @@ import org.chancery.engine.NotificationService.Contact;
 /** Edits the applicant's address for one channel. Messages use the language in which the address was entered. */
 class NotificationContactForm extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient NotificationService notifications;
     private final transient ErrorMessages errors;

@@ -36,7 +36,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed("APPLICANT")
 public class NotificationsView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 25;
 
     private final transient NotificationService notifications;

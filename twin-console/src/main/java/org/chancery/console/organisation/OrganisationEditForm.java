@@ -24,7 +24,6 @@ import org.chancery.engine.EngineException.InvalidInput;
 @Tag("form")
 class OrganisationEditForm extends HtmlContainer {
 
-    private static final long serialVersionUID = 1;
     private static final Pattern SEPARATOR = Pattern.compile("(?U)[\\s,;，；、]+");
 
     private final transient ErrorMessages errors;

@@ -38,7 +38,6 @@ import org.chancery.engine.EngineException;
 @RolesAllowed({"ADMINISTRATOR", "SUPERVISOR", "AUDITOR"})
 public class OrganisationView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final String ORGANISATION_PARAMETER = "of";
 
     private final transient OrganisationViewContext context;

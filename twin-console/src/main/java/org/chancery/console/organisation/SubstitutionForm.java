@@ -20,7 +20,6 @@ import org.chancery.engine.EngineException.InvalidInput;
 /** A form for appointing a substitute for whole days in the office's time zone. */
 class SubstitutionForm extends OrganisationEditForm {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_YEAR = 9999;
 
     /**

@@ -31,7 +31,6 @@ import org.chancery.engine.EngineException;
 @RolesAllowed({"CLERK", "SUPERVISOR", "ADMINISTRATOR"})
 public class SubstitutionsView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient OrganisationViewContext context;
     private final transient DateTimeFormats time;

@@ -15,7 +15,6 @@ import org.chancery.engine.EngineException.InvalidInput;
 /** Shows whom the user substitutes for and whether another person must do the task, and offers to hand it over. */
 class TaskHandoverPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient OrganisationViewContext context;
 

@@ -23,7 +23,6 @@ import org.chancery.engine.RatingService.Rating;
 /** The section of an ended case's page in which the applicant rates it or sees the rating's outcome. */
 public class ApplicantRatingPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient RatingService ratings;
     private final transient ErrorMessages errors;

@@ -30,7 +30,6 @@ import org.chancery.engine.RatingService.Grade;
 @AnonymousAllowed
 public class RatingsView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     public RatingsView(Engine engine, ErrorMessages errors) {
         super("ratings.title");

@@ -47,7 +47,6 @@ import org.chancery.ledger.Receipt;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class EffectiveVersionView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Clock clock;

@@ -20,7 +20,6 @@ import org.chancery.engine.ScenarioService.Report;
  */
 class EvidenceDetailsPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient DraftSession draft;

@@ -22,7 +22,6 @@ import org.chancery.engine.EngineException;
 /** Lists releases awaiting approval or their date, and bundled service updates awaiting an analyst. Hidden if empty. */
 public class PendingReleasesPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Actor actor = CurrentUser.actor();

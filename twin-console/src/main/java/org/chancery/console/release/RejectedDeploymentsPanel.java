@@ -14,7 +14,6 @@ import org.chancery.engine.ReleaseService.DeniedAttempt;
 /** Lists the rejected attempts to change an active model. */
 class RejectedDeploymentsPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     RejectedDeploymentsPanel(WorkbenchContext context, Actor user) {
         setId("refused-attempts");

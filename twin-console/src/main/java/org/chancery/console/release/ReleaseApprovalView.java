@@ -29,7 +29,6 @@ import org.chancery.engine.EngineException;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ReleaseApprovalView extends AbstractDraftView {
 
-    private static final long serialVersionUID = 1;
     private static final Set<State> ACTIVE_STATES = Set.of(State.PROPOSED, State.APPROVED, State.IN_FORCE);
 
     private final transient Clock clock;

@@ -23,7 +23,6 @@ import org.chancery.engine.ProcessAdminService.Mapping;
 /** Shows how a migration would map the steps at which cases are or can be waiting. */
 class ReleaseMappingTable extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient DraftSession draft;

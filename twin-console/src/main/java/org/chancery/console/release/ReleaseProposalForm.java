@@ -32,7 +32,6 @@ import org.chancery.engine.EngineException;
 /** A form for the terms of a release proposal. The evidence is collected in the background. */
 class ReleaseProposalForm extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final String IMMEDIATELY = "now";
 
     private final transient WorkbenchContext context;

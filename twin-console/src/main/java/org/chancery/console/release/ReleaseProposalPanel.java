@@ -38,7 +38,6 @@ import org.chancery.engine.WorkbenchServices;
 /** Shows a release proposal, its evidence and the actions available to the user. */
 class ReleaseProposalPanel extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_CHANGES = 50;
 
     private final transient WorkbenchContext context;

@@ -17,7 +17,6 @@ import org.springframework.stereotype.Component;
 @Component
 class WorkbenchAccessDeniedListener implements VaadinServiceInitListener {
 
-    private static final long serialVersionUID = 1;
     private static final Logger LOG = LoggerFactory.getLogger(WorkbenchAccessDeniedListener.class);
 
     private final transient Engine engine;

@@ -29,7 +29,6 @@ import org.chancery.engine.StatisticsService.Period;
 /** Base class for report views: rows of filters, all stored in the URL, above the resulting statistics. */
 abstract class AbstractReportView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     final transient DateTimeFormats time;
     final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());

@@ -20,7 +20,6 @@ import org.chancery.engine.EngineException;
  */
 class AsyncReportPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private static final long PROGRESS_INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
 

@@ -14,7 +14,6 @@ import org.chancery.engine.ProcessMiningService.Bottleneck;
 /** Shows where cases spend their time, starting with the step that delays them most. */
 class BottleneckTable extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());
 

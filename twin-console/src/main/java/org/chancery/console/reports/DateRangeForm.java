@@ -11,7 +11,6 @@ import org.chancery.console.shell.DateTimeFormats;
 /** A form for choosing a custom period by its first and last day. */
 class DateRangeForm extends Div {
 
-    private static final long serialVersionUID = 1;
 
     DateRangeForm(ReportRange initial, DateTimeFormats time, Consumer<ReportRange> onSelect) {
         addClassName("figure-days");

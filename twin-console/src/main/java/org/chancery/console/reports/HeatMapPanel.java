@@ -13,7 +13,6 @@ import org.chancery.engine.StatisticsService.Step;
 /** A diagram with statistics on its steps, and a legend. */
 class HeatMapPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** @param texts the model's texts */
     HeatMapPanel(String xml, Map<String, String> texts, HeatMapMode mode, List<Step> steps) {

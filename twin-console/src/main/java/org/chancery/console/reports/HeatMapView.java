@@ -33,7 +33,6 @@ import org.chancery.engine.StatisticsService.Step;
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class HeatMapView extends AbstractReportView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

@@ -9,7 +9,6 @@ import java.util.Optional;
 /** A row of key metrics, each with a name and an icon. */
 public class MetricTiles extends UnorderedList {
 
-    private static final long serialVersionUID = 1;
 
     public MetricTiles() {
         addClassName("tiles");

@@ -5,7 +5,6 @@ import com.vaadin.flow.component.html.Span;
 /** Shows a percentage with a proportional bar. */
 class PercentageBar extends Span {
 
-    private static final long serialVersionUID = 1;
 
     PercentageBar(long part, long total) {
         addClassName("share");

@@ -31,7 +31,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class ProcessMiningView extends AbstractReportView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

@@ -24,7 +24,6 @@ import org.chancery.engine.ProcessMiningService.Variant;
 /** Lists the paths that cases took, by their difference from the most frequent, and draws the selected one. */
 class ProcessVariantList extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 10;
 
     private final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());

@@ -32,7 +32,6 @@ import org.chancery.engine.StatisticsService.Period;
 @RolesAllowed({"SUPERVISOR", "ANALYST", "PROCESS_OPERATOR", "AUDITOR"})
 public class SlaReportView extends AbstractReportView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Engine engine;
     private final transient ModelTextCache texts;

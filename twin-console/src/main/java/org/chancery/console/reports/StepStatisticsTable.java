@@ -14,7 +14,6 @@ import org.chancery.engine.StatisticsService.Step;
 /** Shows a heat map's data as a table, most critical steps first and ties in model order. */
 class StepStatisticsTable extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient StatisticsFormatter formatter = new StatisticsFormatter(getLocale());
 

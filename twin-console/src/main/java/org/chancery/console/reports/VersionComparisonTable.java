@@ -16,7 +16,6 @@ import org.chancery.engine.StatisticsService.Step;
 /** Compares the step durations of two versions, each against its own targets. Steps are matched by id. */
 class VersionComparisonTable extends Div {
 
-    private static final long serialVersionUID = 1;
 
     /** @param version the display name */
     record Side(String version, List<Step> steps, Function<Step, String> names) {

@@ -29,7 +29,6 @@ import org.chancery.engine.ScenarioService.Report;
 /** Shows the coverage of all scenarios, or of one, on each diagram and decision table. */
 final class ScenarioCoveragePanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Report report;
     private final transient ModelFiles files;

@@ -21,7 +21,6 @@ import org.chancery.engine.ScenarioService;
 /** Edits one scenario as text, and shows its result and the available phrases. */
 final class ScenarioEditorPanel extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final int MIN_ROWS = 8;
     private static final int MAX_ROWS = 20;
     private static final String VALUES = """

@@ -13,7 +13,6 @@ import org.chancery.engine.ScenarioService.Reason;
 /** Shows a scenario's failed line with the expected and actual results. */
 final class ScenarioFailureBanner extends MessageBanner {
 
-    private static final long serialVersionUID = 1;
 
     /** @param texts the service's texts */
     ScenarioFailureBanner(Failure failure, ErrorMessages errors, Map<String, String> texts) {

@@ -16,7 +16,6 @@ import org.chancery.engine.ScenarioService;
 /** Lists a draft's scenarios with their results. */
 final class ScenarioList extends Nav {
 
-    private static final long serialVersionUID = 1;
 
     private final transient Map<String, Span> states = new HashMap<>();
 

@@ -43,7 +43,6 @@ import org.chancery.engine.ScenarioService.Playback;
  */
 final class ScenarioRecorderPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Actor actor;

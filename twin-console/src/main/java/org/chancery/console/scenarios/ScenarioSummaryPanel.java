@@ -17,7 +17,6 @@ import org.chancery.engine.ScenarioService.Result;
 /** Summarises a scenario report: the pass count, the failed scenarios and the model coverage. */
 public class ScenarioSummaryPanel extends Div {
 
-    private static final long serialVersionUID = 1;
 
     public ScenarioSummaryPanel(Report report) {
         addClassName("scenario-summary");

@@ -31,7 +31,6 @@ import org.chancery.engine.ScenarioService.Report;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class ScenariosView extends AbstractDraftView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ScenarioResultCache results = new ScenarioResultCache();
     private final Div progress = new Div();

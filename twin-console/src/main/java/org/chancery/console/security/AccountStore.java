@@ -45,7 +45,6 @@ public final class AccountStore {
     /** Thrown if the file cannot be read or parsed. */
     public static final class InvalidFileException extends RuntimeException {
 
-        private static final long serialVersionUID = 1;
 
         private InvalidFileException(Path file, String reason, Throwable cause) {
             super(

@@ -23,7 +23,6 @@ import org.chancery.engine.LoginService;
 @PermitAll
 public class AccountView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
     private static final int RECENT_LIMIT = 10;
 
     public AccountView(

@@ -19,7 +19,6 @@ import org.chancery.engine.LoginService.Outcome;
 /** Lists the user's sessions and lets the user end all but the current one. */
 class ActiveSessionsPanel extends Section {
 
-    private static final long serialVersionUID = 1;
 
     private final transient LoginSessionRegistry registry;
     private final transient DateTimeFormats time;

@@ -32,7 +32,6 @@ import org.chancery.engine.LoginService;
 @RolesAllowed({"AUDITOR", "ADMINISTRATOR"})
 public class LoginAuditView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
     private static final int PAGE_SIZE = 50;
 
     private final transient LoginService logins;

@@ -35,7 +35,6 @@ import org.springframework.core.env.Profiles;
 @AnonymousAllowed
 public class LoginView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     private final LoginForm form = new LoginForm();
     private final Div errorArea = new Div();

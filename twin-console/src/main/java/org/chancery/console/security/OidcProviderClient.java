@@ -46,7 +46,6 @@ final class OidcProviderClient {
 
     /** Thrown if the provider does not respond or reports a different issuer. */
     static final class UnavailableException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private UnavailableException(String reason, Throwable cause) {
             super(reason, cause);

@@ -24,7 +24,6 @@ public final class OperatorToken {
 
     /** Thrown if the file cannot be read or created, or contains no token. */
     public static final class InvalidFileException extends RuntimeException {
-        private static final long serialVersionUID = 1;
 
         private InvalidFileException(Path file, String reason, IOException cause) {
             super("The operator's token in " + file + " cannot be used: " + reason

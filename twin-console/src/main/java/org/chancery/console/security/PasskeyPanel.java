@@ -28,7 +28,6 @@ class PasskeyPanel extends Section {
     /** Loads the client-side script. */
     static final String SCRIPT = "import(new URL('console/passkeys.js', document.baseURI))";
 
-    private static final long serialVersionUID = 1;
 
     private final transient PasskeyService passkeys;
     private final transient PasswordReauthenticator reauthenticator;

@@ -49,7 +49,6 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
 
     /** Thrown if too many checks are running; the attempt was neither checked nor counted. */
     static final class BusyException extends AuthenticationException {
-        private static final long serialVersionUID = 1;
 
         BusyException() {
             super("busy, try again");
@@ -58,7 +57,6 @@ public final class PasswordAuthenticationProvider implements AuthenticationProvi
 
     /** Thrown after too many failures; the attempt was not checked. */
     static final class BlockedException extends LockedException {
-        private static final long serialVersionUID = 1;
 
         private final transient LoginThrottle.Block block;
 

@@ -17,7 +17,6 @@ import org.chancery.engine.ShardRegistry;
 /** A form for adding a shard. This cannot be undone, so the user confirms the exact values first. */
 class ShardForm extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final Pattern SEPARATOR = Pattern.compile("(?U)[\\s,;，；、]+");
 
     private final transient ShardRegistry shards;

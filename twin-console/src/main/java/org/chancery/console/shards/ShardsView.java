@@ -20,7 +20,6 @@ import org.chancery.engine.ShardRegistry;
 @RolesAllowed("ADMINISTRATOR")
 public class ShardsView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ShardRegistry shards;
     private final DataTable rows;

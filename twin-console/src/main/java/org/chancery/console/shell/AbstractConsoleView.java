@@ -7,7 +7,6 @@ import com.vaadin.flow.router.HasDynamicTitle;
 /** Base class for views: the column of text and forms inside a layout. */
 public abstract class AbstractConsoleView extends Div implements HasDynamicTitle {
 
-    private static final long serialVersionUID = 1;
 
     private String title;
 

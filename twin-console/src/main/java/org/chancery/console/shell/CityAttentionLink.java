@@ -18,7 +18,6 @@ import org.chancery.engine.EngineException;
  */
 class CityAttentionLink extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(3);
 
     private final transient CityServices services;

@@ -24,7 +24,6 @@ import org.chancery.engine.ShardRegistry;
 @PermitAll
 public class ConsoleLayout extends AppLayout {
 
-    private static final long serialVersionUID = 1;
 
     private final transient AuthenticationContext session;
 

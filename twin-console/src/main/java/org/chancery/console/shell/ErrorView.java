@@ -20,7 +20,6 @@ import org.slf4j.LoggerFactory;
 @AnonymousAllowed
 public class ErrorView extends Div implements HasErrorParameter<Exception>, HasDynamicTitle {
 
-    private static final long serialVersionUID = 1;
     private static final Logger LOG = LoggerFactory.getLogger(ErrorView.class);
 
     private final transient ErrorMessages errors;

@@ -12,7 +12,6 @@ import org.chancery.console.security.CurrentUser;
 @PermitAll
 public class HomeView extends Div implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     @Override
     public void beforeEnter(BeforeEnterEvent event) {

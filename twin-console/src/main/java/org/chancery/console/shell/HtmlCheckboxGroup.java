@@ -11,7 +11,6 @@ import java.util.function.UnaryOperator;
 @Tag("fieldset")
 public class HtmlCheckboxGroup extends HtmlContainer {
 
-    private static final long serialVersionUID = 1;
 
     private final LinkedHashMap<String, Element> boxes = new LinkedHashMap<>();
 

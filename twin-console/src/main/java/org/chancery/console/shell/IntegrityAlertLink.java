@@ -10,7 +10,6 @@ import org.chancery.engine.ShardRegistry;
 /** Links auditors and administrators to an integrity problem in any shard's database. Hidden if there is none. */
 class IntegrityAlertLink extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ShardRegistry shards;
     private final Anchor link = new Anchor("audit", "");

@@ -8,7 +8,6 @@ import com.vaadin.flow.component.html.Span;
 /** A description list with one name and value per line. */
 public class KeyValueList extends DescriptionList {
 
-    private static final long serialVersionUID = 1;
 
     public KeyValueList() {
         addClassName("facts");

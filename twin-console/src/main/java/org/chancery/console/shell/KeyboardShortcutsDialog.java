@@ -16,7 +16,6 @@ import com.vaadin.flow.component.html.Span;
  */
 class KeyboardShortcutsDialog extends Div {
 
-    private static final long serialVersionUID = 1;
     private static final String ID = "key-help";
 
     KeyboardShortcutsDialog() {

@@ -14,7 +14,6 @@ import org.chancery.engine.CaseCertificationService;
 /** A native form control with a label and an optional hint. */
 public class LabelledField extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final Element input;
 

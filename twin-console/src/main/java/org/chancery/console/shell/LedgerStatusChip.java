@@ -8,7 +8,6 @@ import org.chancery.engine.ShardRegistry;
 /** Shows briefly whether all shards accept writes. The tooltip has the details. */
 class LedgerStatusChip extends Span {
 
-    private static final long serialVersionUID = 1;
 
     private final transient ShardRegistry shards;
 

@@ -17,7 +17,6 @@ import jakarta.servlet.http.HttpServletResponse;
 @AnonymousAllowed
 public class NotFoundView extends RouteNotFoundError implements HasDynamicTitle {
 
-    private static final long serialVersionUID = 1;
 
     @Override
     public String getPageTitle() {

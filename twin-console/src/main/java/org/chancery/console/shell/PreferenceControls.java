@@ -9,7 +9,6 @@ import java.util.Locale;
 /** The switches for language, large text and colour scheme, shown on every view. */
 class PreferenceControls extends Div {
 
-    private static final long serialVersionUID = 1;
 
     PreferenceControls() {
         addClassName("controls");

@@ -13,7 +13,6 @@ import com.vaadin.flow.server.auth.AnonymousAllowed;
 @AnonymousAllowed
 public class PublicLayout extends Div implements RouterLayout {
 
-    private static final long serialVersionUID = 1;
 
     private final Main main = new Main();
 

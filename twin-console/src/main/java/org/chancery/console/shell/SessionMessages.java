@@ -14,7 +14,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Localises the browser's messages about lost connections and sessions, and configures reconnection. */
 public final class SessionMessages implements VaadinServiceInitListener {
 
-    private static final long serialVersionUID = 1;
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     /** Another node takes over within a second or two. */

@@ -8,7 +8,6 @@ import org.chancery.ledger.StructuredMessage;
 /** Renders a message about a case with display names. Each name's tooltip shows the recorded value. */
 public final class StructuredMessageParagraph extends Paragraph {
 
-    private static final long serialVersionUID = 1;
 
     public StructuredMessageParagraph(StructuredMessage message, TermNameResolver names) {
         addClassName("sentence");

@@ -17,7 +17,6 @@ import java.util.Optional;
  */
 public final class UserPreferences implements VaadinServiceInitListener {
 
-    private static final long serialVersionUID = 1;
     private static final String LANGUAGE = "chancery-language";
     private static final String SCHEME = "chancery-scheme";
     private static final String TEXT_SIZE = "chancery-type";

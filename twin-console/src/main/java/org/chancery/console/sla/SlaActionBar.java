@@ -18,7 +18,6 @@ import org.chancery.engine.SlaPolicy.PauseReason;
 /** Offers to pause, resume and extend the legal clock, as far as the engine permits the user. */
 class SlaActionBar extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private record RenderedState(String number, AllowedActions permissions) {}
 

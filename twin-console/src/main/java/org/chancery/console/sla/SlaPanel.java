@@ -23,7 +23,6 @@ import org.chancery.engine.EngineException;
 /** Shows a case's legal clock and why the case is waiting, with clock actions for authorised users. */
 public class SlaPanel extends Section {
 
-    private static final long serialVersionUID = 1;
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(20);
 
     private final transient SlaPanelFactory context;

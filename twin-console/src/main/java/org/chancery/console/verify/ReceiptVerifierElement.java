@@ -9,7 +9,6 @@ import java.time.ZoneId;
 @Tag("chancery-receipt-check")
 class ReceiptVerifierElement extends Component {
 
-    private static final long serialVersionUID = 1;
 
     ReceiptVerifierElement(ZoneId zone) {
         getElement().setAttribute("zone", zone.getId());

@@ -13,7 +13,6 @@ import org.chancery.console.shell.AbstractConsoleView;
 @AnonymousAllowed
 public class VerifyView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     public VerifyView(DateTimeFormats time) {
         super("verify.title");

@@ -16,7 +16,6 @@ import org.chancery.engine.EngineException;
  */
 public abstract class AbstractDraftView extends AbstractConsoleView implements BeforeEnterObserver {
 
-    private static final long serialVersionUID = 1;
 
     protected final transient WorkbenchContext context;
 

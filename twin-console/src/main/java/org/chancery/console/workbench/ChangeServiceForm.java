@@ -10,7 +10,6 @@ import org.chancery.engine.ModelRevisionRef;
 /** Creates a draft from an active version. */
 class ChangeServiceForm extends NewDraftForm {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Consumer<Supplier<String>> createAndOpen;

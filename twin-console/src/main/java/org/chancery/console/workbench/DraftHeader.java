@@ -13,7 +13,6 @@ import org.chancery.engine.DraftService.Draft;
 /** Shows a draft's title, its editor and the tabs for its views. */
 class DraftHeader extends Div {
 
-    private static final long serialVersionUID = 1;
 
     DraftHeader(WorkbenchContext context, DraftSession session, DraftTab currentTab, Runnable takeOver) {
         addClassName("draft-head");

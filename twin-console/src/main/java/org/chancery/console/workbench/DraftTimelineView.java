@@ -28,7 +28,6 @@ import org.chancery.engine.ModelRevisionRef;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class DraftTimelineView extends AbstractDraftView {
 
-    private static final long serialVersionUID = 1;
 
     /** Older revisions are listed only if they are named, or if the URL contains {@code all}. */
     private static final int RECENT_REVISIONS = 30;

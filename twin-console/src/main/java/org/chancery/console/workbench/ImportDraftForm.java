@@ -14,7 +14,6 @@ import org.chancery.engine.EngineException;
 /** Creates a draft from imported files. For an active service, they are applied on top of its existing files. */
 class ImportDraftForm extends NewDraftForm {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Consumer<Supplier<String>> createAndOpen;

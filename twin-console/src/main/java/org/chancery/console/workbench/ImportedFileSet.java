@@ -21,7 +21,6 @@ record ImportedFileSet(SortedMap<String, ImportedFile> files) {
 
     /** Thrown if a file cannot be imported. The message is a key without the prefix {@code workbench.import.}. */
     static final class ImportException extends Exception {
-        private static final long serialVersionUID = 1;
 
         ImportException(String key) {
             super(key);

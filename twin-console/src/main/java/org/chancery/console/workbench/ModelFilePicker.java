@@ -13,7 +13,6 @@ import org.chancery.engine.DraftService;
 /** Accepts uploaded files or archives, and lists them with any conversions applied. */
 class ModelFilePicker extends Div {
 
-    private static final long serialVersionUID = 1;
 
     private final UnorderedList fileList = new UnorderedList();
     private final Div errorArea = new Div();

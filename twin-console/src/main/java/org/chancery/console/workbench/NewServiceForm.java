@@ -8,7 +8,6 @@ import org.chancery.console.shell.LabelledField;
 /** Creates a draft of a new service from a {@link NewServiceTemplate}. */
 class NewServiceForm extends NewDraftForm {
 
-    private static final long serialVersionUID = 1;
     private static final String CODE = "[a-z][a-z0-9]{1,19}";
 
     private final transient WorkbenchContext context;

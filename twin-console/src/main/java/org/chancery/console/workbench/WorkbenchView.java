@@ -31,7 +31,6 @@ import org.chancery.engine.ModelService;
 @RolesAllowed({"ANALYST", "ADMINISTRATOR", "AUDITOR"})
 public class WorkbenchView extends AbstractConsoleView {
 
-    private static final long serialVersionUID = 1;
 
     private final transient WorkbenchContext context;
     private final transient Actor actor = CurrentUser.actor();

@@ -6,7 +6,6 @@ import org.chancery.twin.NgsiService;
 /** An NGSI-LD error, returned to the client as problem details (5.5.2, 5.5.3). */
 final class NgsiException extends RuntimeException {
 
-    private static final long serialVersionUID = 1;
     private static final int MAX_DETAIL_LENGTH = 1000;
 
     /** The error types and their status codes (6.3.2). Plain HTTP errors are used where the standard defines none. */

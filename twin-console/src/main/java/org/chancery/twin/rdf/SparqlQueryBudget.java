@@ -19,7 +19,6 @@ final class SparqlQueryBudget {
      * Thrown when a limit is exceeded. It is a cancellation, because a filter treats any other exception as "false".
      */
     static final class ExceededException extends QueryCancelledException {
-        private static final long serialVersionUID = 1;
 
         private final String message;
 

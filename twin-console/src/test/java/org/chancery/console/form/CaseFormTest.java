@@ -20,7 +20,6 @@ class CaseFormTest {
 
     /** A form that is not attached to a page and needs no translations. */
     private static final class UntranslatedForm extends CaseForm {
-        private static final long serialVersionUID = 1;
 
         @Override
         public String getTranslation(String key, Object... values) {

@@ -60,7 +60,6 @@ class ModelUploadHandlerTest {
     }
 
     private static final class SynchronousUi extends UI {
-        private static final long serialVersionUID = 1;
 
         @Override
         public Future<Void> access(Command command) {
