@@ -1,6 +1,6 @@
-# Three nodes. Found the cluster elsewhere (OPERATING, 'Several nodes'), give the voters in each file 'cluster' the addresses
-# chancery-0.voters.NAMESPACE.svc:9860 … chancery-2.…, apply this file, and carry each folder to its pod, which waits until
-# it is told that the folder is whole:
+# Three nodes. Create the cluster elsewhere (docs/how-to/run-a-cluster.md). In each 'cluster' file, set the addresses to
+# chancery-0.voters.NAMESPACE.svc:9860 and so on. Apply this file, then copy each data directory to its pod
+# and mark the copy as complete:
 #   kubectl cp -c folder cluster/node-1 chancery-0:/data/node
 #   kubectl exec -c folder chancery-0 -- touch /data/carried
 apiVersion: v1
@@ -10,7 +10,7 @@ metadata:
   labels: {app: chancery}
 spec:
   clusterIP: None
-  # Voters find each other before any of them is ready; without this none ever would be.
+  # Voters must reach each other before they can become ready.
   publishNotReadyAddresses: true
   selector: {app: chancery}
   ports:
@@ -23,7 +23,7 @@ metadata:
   labels: {app: chancery}
 spec:
   selector: {app: chancery}
-  # A person's screens live in one node.
+  # A user's UI state is held on one node.
   sessionAffinity: ClientIP
   ports:
     - {name: http, port: 80, targetPort: http}
@@ -89,13 +89,13 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: raft, containerPort: 9860}
-          # Besides, SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES names what ends TLS in front (OPERATING, 'TLS').
+          # Also set SERVER_TOMCAT_REMOTEIP_INTERNALPROXIES to the TLS proxy (docs/how-to/run-in-production.md).
           env:
             - {name: CHANCERY_OPERATORTOKEN, value: /run/secrets/chancery/operator.token}
           resources:
             requests: {cpu: "1", memory: 2Gi}
             limits: {memory: 2Gi}
-          # A node that replays its ledger does not answer yet: two hours before it counts as hanging.
+          # A node does not respond while it replays the ledger. Allow two hours.
           startupProbe:
             httpGet: {path: /actuator/health/liveness, port: http}
             periodSeconds: 10

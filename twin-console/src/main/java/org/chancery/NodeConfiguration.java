@@ -195,7 +195,7 @@ class NodeConfiguration {
         if (legal.toLocalDate(clock.instant()).plusDays(CALENDAR_WARNING_DAYS).isAfter(calendar.lastDay())) {
             LOG.warn(
                     "The calendars end on {}. Commands that need a later deadline, including new applications, are rejected:"
-                            + " add the next year's file (OPERATING, deadlines) and restart",
+                            + " add the next year's file (docs/how-to/manage-calendars.md) and restart",
                     calendar.lastDay());
         }
         List<ServiceBundle> services = new ArrayList<>(List.of(ServiceRatingBundle.bundle(legal), BusinessRegistrationBundle.bundle(legal)));

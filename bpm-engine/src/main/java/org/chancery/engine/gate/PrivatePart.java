@@ -23,7 +23,7 @@ import org.chancery.engine.rowimage.SchemaVersions;
  * @param cases the numbers of the affected cases
  * @param actor the actor's person id; empty if the engine itself acted
  * @param seed 16 bytes from which the salts of the public part's commitments are derived; empty for a single-case
- *     record, which uses the case's salt (see {@code Commitments})
+ *     record, which uses the case's salt (see {@code ValueCommitments})
  * @param withheld canonical JSON of the facts that the public part only commits to, by transition index and path
  *     ({@code facts.NAME}, {@code inputs.NAME}, {@code outputs.NAME}, {@code rules}); empty if none
  * @param details canonical JSON of the transitions if they did not fit in the public part; otherwise empty

@@ -18,7 +18,7 @@ import org.chancery.engine.CaseHistory.DecisionEvaluation;
 import org.chancery.engine.CaseHistory.Step;
 import org.chancery.engine.CaseService.Status;
 
-/** Builds a case's history from its transitions, added in ledger order (docs/ARCHITECTURE.md, "Record"). */
+/** Builds a case's history from its transitions, added in ledger order (docs/reference/records.md). */
 final class CaseHistoryBuilder {
 
     /** The engine's id suffix for the scope around a multi-instance activity. */

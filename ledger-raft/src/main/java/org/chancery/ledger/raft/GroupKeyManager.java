@@ -138,7 +138,7 @@ final class GroupKeyManager {
         if (lost) {
             LOG.warn(
                     "{} had lost its member key and got a new one ({}). If the old one may be compromised,"
-                            + " stop the node and run ./chancery rekey --lost {} (OPERATING, renew the group's key).",
+                            + " stop the node and run ./chancery rekey --lost {} (docs/how-to/renew-the-group-key.md).",
                     slot.id(),
                     key.name(),
                     slot.id());
@@ -260,7 +260,7 @@ final class GroupKeyManager {
                     "The log has entries, but its signing key is in no voter's directory (keys/" + file + " in " + data
                             + "/voter-*). A new key would make it a different log, unrelated to existing receipts. Nothing was"
                             + " changed: put keys/" + file + " and its password back from a backup of any voter, then"
-                            + " start again. If no copy is left: ./chancery keys lost (OPERATING, keys).",
+                            + " start again. If no copy is left: ./chancery keys lost (docs/how-to/manage-keys.md).",
                     null);
         }
         LogSigningKeys key = LogSigningKeys.open(found.orElse(slots.getFirst()).directory().logKey(file), origin);

@@ -61,7 +61,7 @@ final class GroupTopology {
                         data + " holds " + voters.getFirst().getFileName()
                                 + " alone, and no file 'cluster'. Nothing was started or changed. If this is a node of a"
                                 + " cluster, copy that file from any other node's directory, run ./chancery join --renew and"
-                                + " have its line approved (OPERATING, add, remove and replace nodes). If it was a standalone"
+                                + " have its line approved (docs/how-to/change-cluster-membership.md). If it was a standalone"
                                 + " node, most of its voters are lost: put their directories back, or restore a backup",
                         null);
             }

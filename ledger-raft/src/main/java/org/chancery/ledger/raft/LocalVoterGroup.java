@@ -151,7 +151,7 @@ public final class LocalVoterGroup implements AutoCloseable {
         }
         ClusterFile.requireStandalone(
                 config.data(),
-                "Its group key is rotated whenever a node is removed or gets a new certificate (OPERATING, clusters)");
+                "Its group key is rotated whenever a node is removed or gets a new certificate (docs/how-to/run-a-cluster.md)");
         return new GroupKeyManager(config, GroupTopology.of(config).localVoters(), Optional.empty()).rotateGroupKey(lost);
     }
 

@@ -76,7 +76,7 @@ public final class LogKeyRotation {
             throw new LedgerException.Unavailable(
                     "A log key change is incomplete, and new signatures would look forged. Nothing"
                             + " is lost: repeat the same ./chancery keys … command, then start again"
-                            + " (OPERATING, keys).",
+                            + " (docs/how-to/manage-keys.md).",
                     null);
         }
     }

@@ -58,7 +58,7 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
         SignatureAlgorithm slot = GroupKeyManager.toSignatureAlgorithm(algorithm);
         if (slot == SignatureAlgorithm.P256 && config.signing().token().isPresent()) {
             throw rejection("the P-256 key is in a token, which generates its own keys. Create one there under a"
-                    + " new label (OPERATING, keys), then repeat the command with --label LABEL");
+                    + " new label (docs/how-to/manage-keys.md), then repeat the command with --label LABEL");
         }
         if (!config.signing().additional().contains(algorithm)) {
             throw rejection("the log is not configured to sign with " + slot.label()
@@ -94,7 +94,7 @@ record PreparedLogKey(LogKeyFiles files, LogKeyFiles.PendingKey pending, Verifie
         if (files.isRevoked(key)) {
             throw rejection(
                     "the token's key '" + label + "' was revoked by a log entry, and anything it signs"
-                            + " is rejected. Create another one there under a new label (OPERATING, keys), and use that");
+                            + " is rejected. Create another one there under a new label (docs/how-to/manage-keys.md), and use that");
         }
         LogKeyFiles.PendingKey pending = findResumable(files, started -> started.file().equals(LogKeyFiles.tokenLocation(label)))
                 .orElseGet(() ->

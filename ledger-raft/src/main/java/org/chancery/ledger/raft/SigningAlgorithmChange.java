@@ -62,7 +62,7 @@ public final class SigningAlgorithmChange {
                 problem.formatted(signatureAlgorithm.label().toUpperCase(Locale.ROOT))
                         + " (chancery.signatures.…). Verifiers that require it must learn of the change from an entry. Nothing"
                         + " was changed: revert the setting, or have an officer authorise it: ./chancery keys " + change
-                        + " --line " + signatureAlgorithm.label() + " --as NAME=FILE (OPERATING, keys).",
+                        + " --line " + signatureAlgorithm.label() + " --as NAME=FILE (docs/how-to/manage-keys.md).",
                 null);
     }
 

@@ -87,7 +87,7 @@ final class CertificationPolicyFile {
     }
 
     static String text(CertificationPolicy policy) {
-        return "# Whose certificates seal a case, and how many of them: see OPERATING, witnesses.\n" + policy.text();
+        return "# Whose certificates seal a case, and how many of them: see docs/how-to/run-a-witness.md.\n" + policy.text();
     }
 
     private static void write(Path file, String origin, List<VerifierKey> localKeys) {

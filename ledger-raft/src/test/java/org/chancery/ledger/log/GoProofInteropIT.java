@@ -32,7 +32,7 @@ class GoProofInteropIT {
 
     private static final String ORIGIN = "chancery.example/main";
     private static final Path PROGRAM = Path.of("src/test/go/proof/main.go").toAbsolutePath();
-    private static final Path DOCUMENTATION = Path.of("../docs/OPERATING.md");
+    private static final Path DOCUMENTATION = Path.of("../docs/how-to/verify-a-receipt.md");
     private static final int LEAVES = 1_000;
 
     @TempDir
